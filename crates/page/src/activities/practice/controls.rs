@@ -118,7 +118,7 @@ fn has_unseen_mistake(round: &Round, is_presenting: bool) -> bool {
     is_wanted && asked.disclosure == Disclosure::Revealed && shown.is_dangerous()
 }
 
-/// Returns what a key means in a round, if anything: Y, N and the digits answer, and Enter goes on after a verdict.
+/// Returns what a key means in a round, if anything: letters and digits answer, and Enter goes on after a verdict.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn translate_key(press: &KeyPress, round: &Round) -> Option<Action> {
     match press {
@@ -130,14 +130,24 @@ pub(crate) fn translate_key(press: &KeyPress, round: &Round) -> Option<Action> {
             let highest = round.shown.as_ref().and_then(|it| it.value).map_or(0, |it| it.highest_choice);
             match key.parse::<u64>() {
                 Ok(digit) if digit != 1 || highest < 10 => Some(PracticeAction::Value(digit).into()),
-                Err(_) if matches!(key.as_str(), "y" | "n") => {
-                    Some(PracticeAction::Answer(key == "y").into())
-                }
-                Ok(_) | Err(_) => None,
+                Ok(_) => None,
+                Err(_) => read_answer(key).map(|answer| PracticeAction::Answer(answer).into()),
             }
         }
         _ => None,
     }
+}
+
+/// Returns the answer whose word begins with this letter, in the page's language or else in English.
+fn read_answer(key: &str) -> Option<bool> {
+    let words = [
+        (phrase!("decide.yes").text(), true),
+        (phrase!("decide.no").text(), false),
+        ("y", true),
+        ("n", false),
+    ];
+    let begins_with_key = |word: &str| word.chars().take(1).flat_map(char::to_lowercase).eq(key.chars());
+    words.into_iter().find(|(word, _)| begins_with_key(word)).map(|(_, answer)| answer)
 }
 
 /// Returns a player at the end of the story of a case's mistake; `None` if that mistake only costs time. If the case

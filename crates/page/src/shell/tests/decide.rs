@@ -39,7 +39,7 @@ pub(super) fn link_to_story() -> String {
     format!("#case={}", find_longer_log().number)
 }
 
-fn press_key(model: &mut Model, key: &str) {
+pub(super) fn press_key(model: &mut Model, key: &str) {
     let press = KeyPress { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
     update(model, Input::Key { press, at: 0.0 });
 }
@@ -49,7 +49,7 @@ fn tell(number: u32) -> Vec<String> {
     notes::in_run(&player).map(|(_, text)| text.to_string()).collect()
 }
 
-fn open_with(fragment: &str, progress: String) -> Model {
+pub(super) fn open_with(fragment: &str, progress: String) -> Model {
     let mut model = page_fixture::in_new_tab(StartupInput {
         fragment: fragment.into(),
         progress,
@@ -59,7 +59,7 @@ fn open_with(fragment: &str, progress: String) -> Model {
     model
 }
 
-fn asked(model: &Model) -> Asked {
+pub(super) fn asked(model: &Model) -> Asked {
     round(model).asked().unwrap()
 }
 

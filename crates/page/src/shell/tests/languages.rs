@@ -38,6 +38,11 @@ fn a_spanish_page_words_errors_in_spanish() {
         let shown = model.run().transcript.to_text();
         assert!(shown.contains(&phrase.to_string()), "{lines}: {shown}");
     }
+    for (key, answer) in [("s", true), ("y", true), ("n", false)] {
+        let mut model = super::decide::open_with("#case=1", String::new());
+        super::decide::press_key(&mut model, key);
+        assert_eq!(super::decide::asked(&model).given.map(|given| given.answer), Some(answer), "{key}");
+    }
     assert_ne!(show_name("Run 12"), "Run 12");
     // The visitor's own names stay, even if they read like a text of the page.
     assert_eq!(["Run home", "Undo", "S1 is down"].map(show_name), ["Run home", "Undo", "S1 is down"]);
