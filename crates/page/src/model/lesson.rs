@@ -37,6 +37,8 @@ pub struct LessonState {
     pub at: StepState,
     /// Whether the open lesson is only there to ask a missed question again.
     pub is_review: bool,
+    /// The number that chooses the servers' names in a review.
+    pub review_variant: u32,
     /// Whether the open step or challenge is an item of a lecture, so that *Next* leads to the next item.
     pub is_in_lecture: bool,
     /// Whether it is the last item of a plan.
@@ -67,6 +69,7 @@ impl LessonState {
             error: None,
             at: StepState::default(),
             is_review: false,
+            review_variant: 0,
             is_in_lecture: false,
             ends_plan: false,
             homework: Vec::new(),

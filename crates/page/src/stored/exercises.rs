@@ -30,6 +30,9 @@ pub struct StepBookmark {
     /// What was being played after an action or a wait, and where that ends; `None` if nothing was.
     #[serde(default)]
     pub effect: Option<(StoredSegmentKind, Position)>,
+    /// The number that chose the servers' names; `None` unless a missed question was being asked again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub review_variant: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

@@ -13,10 +13,8 @@ use crate::stored::exercises::StepBookmark;
 use crate::story::turning::stops::moment_of;
 use std::rc::Rc;
 
-/// Returns the stop in the open step or challenge; `None` if there is none that its address would open again.
-pub fn write(lesson: &LessonState, run: &Run) -> Option<StepBookmark> {
-    // A review has other names for its servers than the step at its address.
-    let link = Some(&lesson.link).filter(|_| !lesson.is_review)?;
+/// Returns the stop in the open step or challenge.
+pub fn write(lesson: &LessonState, run: &Run) -> StepBookmark {
     let at = &lesson.at;
     let choice = match at.answer {
         AnswerState::Open => None,
@@ -26,8 +24,8 @@ pub fn write(lesson: &LessonState, run: &Run) -> Option<StepBookmark> {
     let effect = segment.filter(|it| matches!(it.kind, SegmentKind::ActionEffect | SegmentKind::Delivery));
     // The learner's own run has its position in itself.
     let is_in_segment = segment.is_some() && !has_own_run(lesson, run);
-    Some(StepBookmark {
-        fragment: link.fragment(),
+    StepBookmark {
+        fragment: lesson.link.fragment(),
         is_answered: at.answer != AnswerState::Open,
         choice,
         typed: at.typed.clone(),
@@ -40,7 +38,8 @@ pub fn write(lesson: &LessonState, run: &Run) -> Option<StepBookmark> {
         is_away: at.away,
         left_at: at.left_at,
         effect: effect.map(|segment| (segment.kind.into(), segment.end)),
-    })
+        review_variant: lesson.is_review.then_some(lesson.review_variant),
+    }
 }
 
 /// Returns whether the run is more than the step's script, because the learner has acted or has let time pass.

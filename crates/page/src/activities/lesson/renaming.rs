@@ -25,6 +25,7 @@ struct Rotation {
 
 /// Returns the lesson up to the question at `step`, with the servers of that question's run renamed. `variant` picks
 /// among the possible names. `None` if no renaming is confirmed.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn rename_servers(lesson: &Lesson, step: usize, variant: u32) -> Option<Lesson> {
     let (original, servers) = play_question(lesson, step, None)?;
     if servers < 2 || names_a_range(&lesson.steps[step]) {
@@ -89,15 +90,21 @@ fn summarize_server(player: &Player, id: ServerId) -> Option<ServerSummary> {
     })
 }
 
-/// Returns whether a step's text has words like "S2 to S7", which a rotation would turn into nonsense.
+/// Returns whether any text of a step has words like "S2 to S7" or "S1–3", which a rotation would turn into nonsense.
 fn names_a_range(step: &Step) -> bool {
-    let question = if let Part::Ask(ask) = &step.part { ask.html.as_str() } else { "" };
-    let words: Vec<&str> =
-        [&step.html, question].into_iter().flat_map(|text| text.split(is_separator)).collect();
-    words.windows(3).any(|words| {
+    let mut texts = vec![&step.html];
+    if let Part::Ask(ask) = &step.part {
+        texts.push(&ask.html);
+        texts.extend(ask.choices.iter().flat_map(|choice| choice.why.iter().chain([&choice.html])));
+    }
+    let ends_with_server = |text: &str| text.rsplit(is_separator).next().and_then(server_number).is_some();
+    let has_dash = |text: &&String| text.match_indices('–').any(|(at, _)| ends_with_server(&text[..at]));
+    let words: Vec<&str> = texts.iter().flat_map(|text| text.split(is_separator)).collect();
+    let is_range = |words: &[&str]| {
         ["to", phrase!("lesson.range").text()].contains(&words[1])
             && server_number(words[0]).and(server_number(words[2])).is_some()
-    })
+    };
+    texts.iter().any(has_dash) || words.windows(3).any(is_range)
 }
 
 /// Returns the first script of a run with another seed.

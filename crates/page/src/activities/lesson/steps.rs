@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::activities::lesson::own_run::{adopt_run, mark_stop};
+use crate::activities::lesson::renaming::rename_servers;
 use crate::activities::lesson::sync::has_left_script;
 use crate::activities::lesson::{answers, consequence, evidence, homework, options, show, slide, subject};
 use crate::base::direction::Direction;
@@ -247,6 +248,7 @@ pub(crate) fn on_loaded(
         false => data::sheet(&text).map(|sheet| begin_challenge(Rc::make_mut(lesson_state), sheet)),
     });
     match read {
+        Ok(Sequel::OpenStep(step)) if lesson_state.is_review => begin_step(lesson_state, run, cx, step),
         Ok(sequel) => carry_out(lesson_state, run, cx, sequel),
         Err(why) => Rc::make_mut(lesson_state).error = Some(why),
     }
@@ -285,7 +287,9 @@ fn begin_lesson(lesson_state: &mut LessonState, lesson: Lesson, link: &Link) -> 
     let position = link.find_step(&lesson);
     // An author who renames the open step of a draft stays at that step.
     let step = position.unwrap_or(lesson_state.at.step.min(lesson.steps.len() - 1));
-    lesson_state.lesson = Some(Rc::new(lesson));
+    lesson_state.is_review &= position.is_some();
+    let renamed = lesson_state.is_review.then(|| rename_servers(&lesson, step, lesson_state.review_variant));
+    lesson_state.lesson = Some(Rc::new(renamed.flatten().unwrap_or(lesson)));
     Sequel::OpenStep(step)
 }
 

@@ -84,8 +84,26 @@ pub(crate) fn open_review(model: &mut Model) {
     let Some(Review { lesson, step }) = model.visitor.course.review_state.review.clone() else { return };
     model.open(Activity::Loading(Rc::new(LessonState {
         is_review: true,
+        review_variant: model.visitor.course.review_state.today.unwrap_or(0),
         ..LessonState::at_step(lesson, step)
     })));
+}
+
+/// Makes the lesson that is loading open as a review, as it was before a reload.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn expect(model: &mut Model, variant: u32) {
+    if let Some(open) = model.place.activity.lesson_mut().filter(|open| !open.is_loaded()) {
+        (open.is_review, open.review_variant) = (true, variant);
+        load_missed(model);
+    }
+}
+
+/// Lets the answer to the open question count, if that is a review which has opened from a bookmark.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn resume(model: &mut Model) {
+    let Some(open) = model.page().lesson().filter(|open| open.is_review).cloned() else { return };
+    let review_state = &mut Rc::make_mut(&mut model.visitor.course).review_state;
+    review_state.review = open.lesson.clone().map(|lesson| Review { lesson, step: open.at.step });
 }
 
 pub(crate) fn open_daily(model: &mut Model) {

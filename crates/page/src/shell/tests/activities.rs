@@ -11,6 +11,7 @@ mod pairs;
 mod policy;
 mod random_visitor;
 mod rehearsal;
+mod review;
 mod saving;
 mod tab;
 mod tickets;

@@ -23,7 +23,7 @@ use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
 use crate::run::notes::open_story;
 use crate::run::{autosave, branches, compare_runs, loading, saved_run};
-use crate::shell::course::results;
+use crate::shell::course::{results, review};
 use crate::shell::live::watching;
 use crate::shell::model::Model;
 use crate::shell::visit::{address, named_run};
@@ -88,7 +88,7 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
         playhead: Some(PlayheadBookmark { branch: run.branches.open, at, after, latest: run.latest }),
         has_only_auto_write: run.guide.has_only_auto_write,
         script: run.script.as_deref().map(write_script),
-        step: page.lesson().and_then(|open| lesson::bookmark::write(open, run)),
+        step: page.lesson().map(|open| lesson::bookmark::write(open, run)),
         comparison: page.comparison_shown().map(compare_runs::bookmark::write),
         real_past: is_in_real_past.then(|| (run.player.time_and_event_count(), hash_setup(&run.player))),
         view: Some(write_view(page)),
@@ -183,6 +183,7 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
     let is_lesson = model.page().lesson().is_some();
     if is_lesson {
         model.visit.here.pending = Some(bookmark.clone());
+        bookmark.step.iter().filter_map(|step| step.review_variant).for_each(|it| review::expect(model, it));
     } else if stored_role.is_some() {
         open_run(model, bookmark);
         model.with_run(|run, role, cx| restore_screen(run, role, cx, bookmark));
@@ -282,6 +283,7 @@ pub(super) fn finish(model: &mut Model) {
     let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
         return;
     };
+    review::resume(model);
     model.with_lesson(|lesson_state, run, cx| lesson::bookmark::restore(lesson_state, run, cx, step));
     if step.is_away && bookmark.is_saved {
         open_run(model, &bookmark);

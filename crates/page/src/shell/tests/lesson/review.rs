@@ -147,6 +147,18 @@ fn questions_that_no_longer_exist_are_passed_over() {
 }
 
 #[test]
+fn a_question_whose_reason_names_a_range_of_servers_keeps_its_names() {
+    let mut lesson = data::lesson(&files()["02-leader-election.json"]).unwrap();
+    for (why, is_renamed) in
+        [("S1 waits 150–300 ms.", true), ("S1–3 wait.", false), ("S1 to S3 wait.", false)]
+    {
+        let Part::Ask(ask) = &mut lesson.steps[0].part else { panic!() };
+        ask.choices[1].why = Some(why.into());
+        assert_eq!(rename_servers(&lesson, 0, 0).is_some(), is_renamed, "{why}");
+    }
+}
+
+#[test]
 fn renaming_keeps_the_right_answer_of_every_question() {
     let (mut all, mut renamed) = (0, 0);
     for lesson in files().values().filter_map(|text| data::lesson(text).ok()).step_by(sized(4, 1)) {
