@@ -88,15 +88,20 @@ pub enum RunsAction {
     SaveBackup,
 }
 
-/// Returns the first name that is not taken among `first`, `stem 2`, `stem 3` and so on.
+/// Returns the first name that is not taken among `first`, `stem 2`, `stem 3` and so on. Unless the stem ends in a
+/// letter, the number gets brackets, because "Run 1 2" would read as two numbers.
 pub(crate) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool) -> String {
-    let mut names = [first.to_owned()].into_iter().chain((2..).map(|number| format!("{stem} {number}")));
+    let (open, close) = if stem.ends_with(char::is_alphabetic) { ("", "") } else { ("(", ")") };
+    let mut names =
+        [first.to_owned()].into_iter().chain((2..).map(|number| format!("{stem} {open}{number}{close}")));
     names.find(|name| !is_taken(name)).expect("there are more numbers than names in use")
 }
 
 /// Returns whether a name is `stem` with a number, as [`free_name`] makes it.
 pub(crate) fn is_numbered(name: &str, stem: &str) -> bool {
-    name.rsplit_once(' ').is_some_and(|(start, number)| start == stem && number.parse::<u32>().is_ok())
+    name.rsplit_once(' ').is_some_and(|(start, number)| {
+        start == stem && number.trim_matches(['(', ')']).parse::<u32>().is_ok()
+    })
 }
 
 impl SavedRuns {

@@ -119,8 +119,8 @@ pub enum StorageReport {
     Restored { name: String, reopening: Reopening },
     /// The text of the backup file, or why there can be none.
     BackupWritten(Result<String, String>),
-    /// The number of runs that a backup has added; `None` if the storage had no room for them.
-    BackupMerged(Option<usize>),
+    /// A backup is merged. `added` is the number of new runs, or `None` if the storage had no room for them.
+    BackupMerged { added: Option<usize>, has_runs: bool, has_lecture: bool, has_progress: bool },
 }
 
 /// What the page shows once a deleted run is back.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::model::lecture::NamedRun;
 use crate::model::lesson::effects::LessonEffect;
+use crate::model::lesson::progress::Progress;
 use crate::model::msg::{Effect, Msg};
 use crate::model::reply::{Reply, Ticket};
 use crate::model::runs::{TextHash, is_numbered};
@@ -82,7 +83,12 @@ pub fn run_requests(storage: &dyn Storage, model: &mut Model) -> Vec<Msg> {
             Request::SaveBackup => access.save_backup(),
             Request::MergeBackup(backup) => {
                 let added = access.work().merge_backup(&backup);
-                access.report(StorageReport::BackupMerged(added));
+                access.report(StorageReport::BackupMerged {
+                    added,
+                    has_runs: !backup.runs.is_empty(),
+                    has_lecture: !backup.playlist.is_empty(),
+                    has_progress: !Progress::read(&backup.progress).is_empty(),
+                });
             }
         }
     }

@@ -18,7 +18,7 @@ use crate::shell::lecture::playing;
 use crate::shell::model::Model;
 use crate::shell::runs::{deleting, set_save_error};
 use crate::shell::{self, saving};
-use crate::words::language::phrase;
+use crate::words::language::{Slot, phrase};
 
 /// Handles a report, and returns the action that continues it, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -81,9 +81,17 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
         StorageReport::BackupWritten(Err(why)) => {
             progress_file::report(model, phrase!("storage.failed", why = why).to_string());
         }
-        StorageReport::BackupMerged(added) => {
-            let outcome = added.map_or(phrase!("playlist.no_room"), |n| phrase!("backup.merged", n = n));
-            progress_file::report(model, outcome.to_string());
+        StorageReport::BackupMerged { added: None, .. } => {
+            progress_file::report(model, phrase!("playlist.no_room").to_string());
+        }
+        StorageReport::BackupMerged { added: Some(n), has_runs, has_lecture, has_progress } => {
+            let parts = [
+                (has_runs || !(has_lecture || has_progress)).then(|| phrase!("backup.part.runs", n = n)),
+                has_lecture.then(|| phrase!("backup.part.lecture")),
+                has_progress.then(|| phrase!("backup.part.progress")),
+            ];
+            let parts = Slot::list(parts.iter().flatten().map(ToString::to_string));
+            progress_file::report(model, phrase!("backup.imported", parts = parts).to_string());
         }
     }
     None

@@ -85,10 +85,10 @@ fn a_run_that_comes_back_overwrites_none_that_has_taken_its_name() {
     type_line(&mut other, "kill S4");
     tab.send(UNDO_BUTTON);
     let runs = tab.storage.runs();
-    assert!(runs["Run 1"].contains("kill S4") && runs["Run 1 2"].contains("kill S1"), "{runs:?}");
+    assert!(runs["Run 1"].contains("kill S4") && runs["Run 1 (2)"].contains("kill S1"), "{runs:?}");
     assert_eq!(
         tab.model.visitor.lecture.items[1],
-        Item { note: "Ask who leads".into(), ..Item::of_run("Run 1 2") }
+        Item { note: "Ask who leads".into(), ..Item::of_run("Run 1 (2)") }
     );
 }
 

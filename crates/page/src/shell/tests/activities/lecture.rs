@@ -258,11 +258,11 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
     author.model.visitor.wants_paper_words = Some(true);
     hall.click_link(&make_link(&author));
     edit_lecture(&mut hall, LectureAction::Replace);
-    assert_eq!(hall.model.visitor.lecture.items, [corrected, Item::of_run("Run 1 2")]);
+    assert_eq!(hall.model.visitor.lecture.items, [corrected, Item::of_run("Run 1 (2)")]);
     assert_eq!(hall.storage.get("playlist").unwrap().lines().count(), 2);
     assert_eq!(hall.model.visitor.wants_paper_words, Some(true));
 
-    hall.send(OpenAction::Saved("Run 1 2".into()));
+    hall.send(OpenAction::Saved("Run 1 (2)".into()));
     hall.send(RunsAction::Name("Revised".into()));
     edit_lecture(&mut hall, LectureAction::UndoRemoval);
     assert_eq!(hall.model.visitor.wants_paper_words, Some(false));

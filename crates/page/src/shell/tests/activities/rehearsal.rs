@@ -319,5 +319,5 @@ fn a_stale_copy_in_a_bookmark_of_version_2_opens_and_overwrites_nothing() {
     });
     assert_eq!(statements(&tab.model), ["kill S1"]);
     assert!(tab.storage.runs()["Run 1"].contains("kill S2"));
-    assert_eq!(tab.model.run().name, "Run 1 2");
+    assert_eq!(tab.model.run().name, "Run 1 (2)");
 }

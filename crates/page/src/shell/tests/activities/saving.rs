@@ -227,13 +227,27 @@ fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
         assert_eq!(tab.storage.runs()["Run 1"], own);
         assert_eq!(
             Vec::from_iter(tab.model.visitor.lecture.items.iter().filter_map(Item::run_name)),
-            ["Run 1", "Élection", "Run 1 2"]
+            ["Run 1", "Élection", "Run 1 (2)"]
         );
         assert_eq!(tab.model.visitor.course.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
     }
     edit_lecture(&mut tab, LectureAction::Move(Item::of_run("Élection"), Direction::Onward));
     tab.send(RunsAction::Name("Mine".into()));
-    assert_eq!(tab.storage.get("playlist").unwrap(), "Mine\n\tan item of another kind\nÉlection\nRun 1 2");
+    assert_eq!(tab.storage.get("playlist").unwrap(), "Mine\n\tan item of another kind\nÉlection\nRun 1 (2)");
+}
+
+#[test]
+fn the_notice_about_a_backup_names_only_what_it_had() {
+    let mut tab = tab_with_a_run();
+    tab.send(RunsAction::SaveBackup);
+    let only_a_run = tab.download.clone();
+    for (text, parts) in
+        [(only_a_run, "1 new run"), (SPECIMEN.to_owned(), "2 new runs, the lecture and the progress")]
+    {
+        let mut other = Tab::open("");
+        drop_file(&mut other, "a.txt", &text);
+        assert_eq!(notice(&other), format!("Imported {parts}. Nothing of yours was overwritten."));
+    }
 }
 
 #[test]
@@ -269,7 +283,7 @@ fn a_received_playlist_overwrites_no_run_and_stores_each_once() {
     let runs = runs.map(|(name, text)| NamedRun { name: name.into(), text: text.clone() });
     tab.click_link(&pack_first_format(&runs));
     edit_lecture(&mut tab, LectureAction::Keep { presents: false });
-    assert_eq!(tab.storage.get("playlist").unwrap(), "A 2\nB\nRun 1\nRun 1 2");
+    assert_eq!(tab.storage.get("playlist").unwrap(), "A 2\nB\nRun 1\nRun 1 (2)");
     assert_eq!(tab.model.run().name, "Run 2", "the fresh cluster makes room");
 }
 

@@ -133,7 +133,10 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     learn(&mut model, LessonAction::Skip);
     press(&mut model, 5);
     assert!(model.page().is_asking());
-    assert_eq!(model.run().caption.told.text, "S5 isn't one of the options.");
+    assert_eq!(
+        model.run().caption.told.text,
+        "S5 isn't one of the options. Choose one of the answers under the question."
+    );
 }
 
 #[test]
