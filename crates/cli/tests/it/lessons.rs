@@ -372,7 +372,7 @@ fn codes_are_judged_by_the_edition_for_which_they_were_made() {
     let (course, _) = Course::read(&files(), &lists());
     assert!(course.earlier_editions.len() >= 2);
     let read = |file: &str| fs::read_to_string(folder().join("../tests/specimens").join(file)).unwrap();
-    let codes = read("codes.txt") + &read("616182f5/codes.txt");
+    let codes = read("codes.txt") + &read("616182f5/codes.txt") + &read("1884b4c1/codes.txt");
     for edition in &course.earlier_editions {
         let id = &edition.challenge.id;
         let mut codes = codes.lines().filter_map(|line| Code::read(line).ok());
