@@ -117,7 +117,8 @@
       const option = (name, value) => (this.getAttribute(name) === value ? `&${name}=${value}` : '');
       const server = this.getAttribute('inside');
       const inside = server ? `&inside=${encodeURIComponent(server)}` : '';
-      const fragment = option('words', 'paper') + option('view', 'history') + inside + this.#readFragment();
+      const view = option('view', 'history') + option('view', 'chart');
+      const fragment = option('words', 'paper') + view + inside + this.#readFragment();
       if (fragment !== this.#fragment) {
         if (this.#frame) this.#removeFrame();
         this.#fragment = fragment;

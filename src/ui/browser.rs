@@ -48,6 +48,7 @@ use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::page::Page;
 use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::picture::Format;
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::screen::{Preferences, TextSize, Theme};
@@ -92,8 +93,8 @@ pub fn startup_input() -> StartupInput {
     let here = if embedded { None } else { storage::load_last_open_in_tab() };
     let mut panes =
         load_setting(PANES_KEY).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default();
-    // Only the URL decides whether the History pane is open. Ignore the value that an earlier release may have saved.
-    panes.set(Pane::History, embed::requests_history(&query));
+    // Only the URL decides which picture takes the ring's place. Ignore the value that an earlier release may have saved.
+    panes.set_picture(embed::requested_picture(&query));
     StartupInput {
         preferences: Preferences {
             theme: theme
@@ -155,9 +156,10 @@ fn save_words(visitor: &Visitor) {
 
 /// Returns the page's address as it is shared, without a fragment.
 pub(crate) fn shared_url() -> String {
-    let has_history = matches!(document().query_selector(".app[data-view=history]"), Ok(Some(_)));
-    let url =
-        embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words(), has_history);
+    let app = document().query_selector(".app").ok().flatten();
+    let view = app.and_then(|app| app.get_attribute("data-view"));
+    let picture = Pane::ALL.into_iter().find(|pane| view.as_deref() == Some(pane.id()));
+    let url = embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words(), picture);
     let server = document()
         .query_selector("[data-inside]")
         .ok()
@@ -205,8 +207,10 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
     use Effect::{Download, Export, ExportHistory, SaveAs, SavePicture};
     let reply = reply_to(&effect, &model.page(), send);
     // A browser blocks such a download without a word.
-    if matches!(effect, Download { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
-        && window().origin() == "null"
+    if matches!(
+        effect,
+        Download { .. } | SavePicture(_, Format::Png | Format::Svg) | SaveAs | Export | ExportHistory
+    ) && window().origin() == "null"
     {
         reply.emit(Reply::Failed("If no file arrives, this frame's sandbox lacks allow-downloads.".into()));
     }

@@ -46,6 +46,7 @@ use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::model::action::{Action, Command, UserAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::{Effect, Msg};
+use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::policy::Policy;
 use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::reply::Reply;
@@ -268,7 +269,12 @@ impl Component for App {
     fn view(&self, _ctx: &Context<App>) -> Html {
         let page = self.model.page();
         let class = self.layout_classes(&page);
-        let view = if page.shows_history() { "history" } else { "ring" };
+        let view = page
+            .screen
+            .open
+            .picture()
+            .filter(|_| page.layout().picture.is_over_time())
+            .map_or("ring", Pane::id);
         let words = if has_paper_words() { "paper" } else { "everyday" };
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>

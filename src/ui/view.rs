@@ -11,6 +11,7 @@ pub(crate) mod backup;
 pub mod branches;
 pub(crate) mod button;
 pub mod caption;
+pub mod chart;
 pub mod clients;
 pub mod compare_runs;
 pub mod console;

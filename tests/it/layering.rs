@@ -23,7 +23,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("facts", &["sim", "host"]),
     ("words", &["facts", "check", "sim", "host"]),
     ("examples", &["words"]),
-    ("figures", &["words", "sim", "host"]),
+    ("figures", &["words", "facts", "check", "sim", "host"]),
     ("script", &["words", "check", "sim", "host"]),
     ("recording", &["script", "figures", "words", "check", "sim", "host"]),
     ("world", &["sim", "host"]),
@@ -38,6 +38,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("why", &[]),
     ("story", &["why"]),
     ("diagram", &["story"]),
+    ("chart", &["diagram", "story"]),
     ("lesson", &[]),
     ("live", &[]),
 ];

@@ -8,6 +8,7 @@
 mod agreement;
 mod bad_input;
 mod challenges;
+mod client_counts;
 mod concurrent_clients;
 mod embedding;
 #[path = "../common/fixture.rs"]

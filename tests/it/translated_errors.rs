@@ -71,7 +71,8 @@ const RELEASED: &str = include_str!("../specimens/1884b4c1/messages.txt");
 /// Returns a translation in which each released phrase has its name in front, which shows whether it was used.
 fn mark_released_phrases() -> Language {
     let messages = RELEASED.lines().filter_map(|line| line.strip_prefix("message.")?.split_once(" = "));
-    let kept = messages.filter(|(name, _)| *name != "deleted");
+    let kept =
+        messages.filter(|(name, _)| *name != "deleted" && !RETIRED.contains(&&*format!("message.{name}")));
     let marked: String = kept.map(|(name, text)| format!("message.{name} = <{name}>{text}\n")).collect();
     Language::translation(&marked).unwrap()
 }
@@ -91,13 +92,23 @@ fn run(lines: &str) -> (Session, Option<Phrase>) {
     (session, error)
 }
 
+/// The released phrases of charts that no longer exist. A translation that has them loads with a remark.
+const RETIRED: [&str; 6] = [
+    "message.all_figures",
+    "message.terms_elections",
+    "message.commit_latency",
+    "message.messages_per",
+    "message.bytes_per",
+    "message.availability",
+];
+
 #[test]
 fn released_phrases_keep_their_keys_and_their_english() {
     let english = english_phrases();
     let released = RELEASED.lines().filter_map(|line| line.split_once(" = "));
     let changed = released.filter(|(key, text)| !english.contains(&(key.to_string(), text.to_string())));
     // A translation is dropped if its English changes.
-    assert_eq!(Vec::from_iter(changed.map(|(key, _)| key)), ["message.deleted"]);
+    assert_eq!(Vec::from_iter(changed.map(|(key, _)| key)), [&["message.deleted"][..], &RETIRED].concat());
 }
 
 #[test]

@@ -8,8 +8,9 @@ mod counts;
 use crate::raft::Time;
 use crate::recording::{Player, Recording};
 use crate::sim::event::Event;
-use crate::sim::statement::Refused;
+use crate::sim::statement::{Refused, Statement};
 use crate::words;
+use crate::words::language::phrase;
 
 pub use counts::Counts;
 
@@ -31,6 +32,8 @@ pub struct Comparison {
     pub first: Option<Difference>,
     /// The statistics of each run.
     pub counts: [Counts; 2],
+    /// The first recorded statement that each cluster refused, if any.
+    pub refusals: [Option<(Time, Statement, Refused)>; 2],
 }
 
 /// The first pair of events that differ.
@@ -72,9 +75,21 @@ pub fn recordings(
     let rest = max_events - comparison.same;
     compare_rest(
         &mut comparison,
-        events_until(one, left.1).take(rest),
-        events_until(other, right.1).take(rest),
+        events_until(&mut one, left.1).take(rest),
+        events_until(&mut other, right.1).take(rest),
     );
+    // A run with too many events ends early, and then the other is counted only as far.
+    let is_cut_short = |player: &Player, end| player.next_at().is_some_and(|at| at <= end);
+    let sides = [(one, left.1), (other, right.1)];
+    let cut_at =
+        sides.iter().filter(|(player, end)| is_cut_short(player, *end)).map(|(player, _)| player.now()).min();
+    for (side, (mut player, end)) in sides.into_iter().enumerate() {
+        player.seek(cut_at.map_or(end, |at| at.min(end)));
+        let figures = player.figures().up_to(player.now());
+        comparison.counts[side].clients = vec![figures.clients().clone()];
+        comparison.counts[side].refused_statements = figures.refused_statements;
+        comparison.refusals[side] = player.timeline().refused.clone();
+    }
     Ok(comparison)
 }
 
@@ -95,10 +110,8 @@ fn step(player: &mut Player) -> Option<CheckedEvent> {
 }
 
 /// Yields the player's events up to `end`.
-fn events_until(mut player: Player, end: Time) -> impl Iterator<Item = CheckedEvent> {
-    std::iter::from_fn(move || {
-        player.next_at().is_some_and(|at| at <= end).then(|| step(&mut player)).flatten()
-    })
+fn events_until(player: &mut Player, end: Time) -> impl Iterator<Item = CheckedEvent> {
+    std::iter::from_fn(move || player.next_at().is_some_and(|at| at <= end).then(|| step(player)).flatten())
 }
 
 /// Compares two sequences of events.
@@ -169,6 +182,23 @@ impl Comparison {
         format!("{begin}{}{}", side(&first.events[0], names[0]), side(&first.events[1], names[1]))
     }
 
+    /// Warns that a run has skipped some of its statements; `None` if it hasn't.
+    pub fn warn_of_refusals(&self, side: usize) -> Option<String> {
+        let (at, statement, why) = self.refusals[side].as_ref()?;
+        let n = self.counts[side].refused_statements.max(1);
+        let time = words::format_rounded_time(*at);
+        Some(
+            phrase!(
+                "compare.not_run",
+                n = n,
+                line = statement.to_string(),
+                time = time,
+                reason = why.to_string()
+            )
+            .to_string(),
+        )
+    }
+
     /// Returns the statistics as rows of label, left value and right value.
     pub fn table(&self) -> Vec<(&'static str, String, String)> {
         let [left, right] = &self.counts;
@@ -183,6 +213,7 @@ impl Comparison {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figures::clients::TimeRange;
     use crate::fixture::run_line;
     use crate::raft::rules::Rule;
     use crate::script;
@@ -205,12 +236,45 @@ mod tests {
         recordings((&left.0, left.1), (&right.0, right.1), 100_000).unwrap()
     }
 
+    fn find_row(comparison: &Comparison, label: &str) -> [String; 2] {
+        let (_, left, right) = comparison.table().into_iter().find(|row| row.0 == label).expect(label);
+        [left, right]
+    }
+
+    #[test]
+    fn a_dead_cluster_has_the_worse_tail() {
+        let found = compare(&["load c2"], &["load c2", "GET x", "GET x", "kill S1", "kill S2"]);
+        assert_eq!(find_row(&found, "operations still waiting")[1], "1");
+        assert_eq!(find_row(&found, "turns missed"), ["0", "10"]);
+        assert_eq!(find_row(&found, "longest without a write")[1], "1 s");
+        let [healthy, dead] = found.counts.map(|counts| {
+            counts.clients[0].measure_latencies(TimeRange::up_to(Time(3_000_000))).percentile(99).unwrap()
+        });
+        assert!(healthy < 100_000 && dead > 950_000, "{healthy} {dead}");
+    }
+
+    #[test]
+    fn what_a_slower_election_turns_away_is_reported() {
+        let mut player = Player::new(Setup::default()).unwrap();
+        for line in ["run 500ms", "SET k v @leader", "remove leader", "run 3s"] {
+            run_line(&mut player, line);
+        }
+        let mut slow = player.recording().clone();
+        slow.setup.settings.server.election_timeout =
+            (crate::raft::Micros(1_000_000), crate::raft::Micros(2_000_000));
+        let found = recordings((player.recording(), player.now()), (&slow, player.now()), 100_000).unwrap();
+        assert_eq!(find_row(&found, "operations refused"), ["0", "1"]);
+        assert_eq!(find_row(&found, "commands not run"), ["0", "1"]);
+        assert_eq!(found.warn_of_refusals(0), None);
+        assert!(found.warn_of_refusals(1).unwrap().contains("`remove S"));
+    }
+
     #[test]
     fn a_run_equals_itself() {
         let same = compare(&["SET x 1"], &["SET x 1"]);
         assert_eq!(same.first, None);
         assert_eq!(same.counts[0], same.counts[1]);
-        assert_eq!(same.counts[0].answered, 1);
+        assert_eq!(find_row(&same, "operations answered"), ["1", "1"]);
         assert!(same.sentence(["A", "B"]).starts_with("Both are the same, event for event"));
     }
 

@@ -8,7 +8,7 @@
 
 use raftarium_analysis::{compare, export, foreign, fuzz, histories, puzzle, search};
 use raftarium_course::lesson;
-use raftarium_narration::{diagram, why};
+use raftarium_narration::{chart, diagram, why};
 use raftarium_raft::raft;
 use raftarium_server as service;
 use raftarium_sim::{check, figures, recording, script, sim, store, words, world};

@@ -8,6 +8,7 @@
 //!    the data, and what to try next. `story/log.rs` lays out the table of logs.
 //! 3. `diagram`: lays out a run as a space-time diagram, and draws it as SVG. The page's History, the printable lessons
 //!    and `raftarium export --as svg` all use this layout. Internal.
+//! 4. `chart`: draws what the clients saw, for the page, comparisons and `raftarium export --as chart`. Internal.
 //!
 //! What always holds:
 //!
@@ -17,8 +18,9 @@
 #![forbid(unsafe_code)]
 
 use raftarium_raft::raft;
-use raftarium_sim::{check, examples, facts, host, recording, script, sim, store, words};
+use raftarium_sim::{check, examples, facts, figures, host, recording, script, sim, store, words};
 
+pub mod chart;
 pub mod diagram;
 pub mod story;
 pub mod why;

@@ -20,7 +20,7 @@ use crate::model::queue::{Waiting, WaitingId};
 use crate::model::run::Run;
 use crate::model::stage::Stage;
 use crate::raft::{Micros, ServerId, Time};
-use crate::recording::{Author, CommandLine, Moment};
+use crate::recording::{Author, CommandLine, Moment, Turn};
 use crate::run::{apply, branches};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
@@ -49,6 +49,13 @@ pub struct EnteredLine {
     pub text: Option<String>,
     /// Whether the line has a request that must keep its client, as `c2: GET x` has.
     pub names_client: bool,
+}
+
+/// What a line has been through in the queue. The default is that of a line which runs at once.
+#[derive(Clone, Copy, Default)]
+struct Wait {
+    waited: Micros,
+    turn: Option<Turn>,
 }
 
 /// What became of a line that wasn't refused.
@@ -104,7 +111,7 @@ pub(crate) fn execute(
     }
     let manner = if is_free_play { manner } else { Manner::Exact };
     if manner == Manner::Exact || line.names_client || !takes_turns(&line.statements) {
-        return run_now(run, role, cx, line, manner, Micros(0));
+        return run_now(run, role, cx, line, manner, Wait::default());
     }
     let text = line.text.filter(|_| line.statements.len() == 1);
     let mut result = Ok(Outcome::Ran);
@@ -169,7 +176,7 @@ fn run_in_turn(
     // A new branch begins without waiting commands.
     let has_company = !apply::begins_branch(&cx.page(run, role));
     if queue::is_due(&run.stage, &run.player.checked().cluster, &statement, has_company) {
-        let outcome = run_now(run, role, cx, line, Manner::Managed, Micros(0))?;
+        let outcome = run_now(run, role, cx, line, Manner::Managed, Wait::default())?;
         // The cluster hasn't settled as long as that lets another command go.
         while matches!(statement, Statement::Settle(_)) && release_due(run, role, cx) {
             run_now(
@@ -178,7 +185,7 @@ fn run_in_turn(
                 cx,
                 EnteredLine::of(statement.clone(), Author::Page),
                 Manner::Managed,
-                Micros(0),
+                Wait::default(),
             )?;
         }
         return Ok(outcome);
@@ -198,9 +205,11 @@ fn run_now(
     cx: &mut Context,
     line: EnteredLine,
     manner: Manner,
-    waited: Micros,
+    wait: Wait,
 ) -> Result<Outcome, String> {
-    let mut recorded = CommandLine { author: line.author, text: line.text.clone(), waited, continues: false };
+    let Wait { waited, turn } = wait;
+    let mut recorded =
+        CommandLine { author: line.author, text: line.text.clone(), waited, turn, continues: false };
     let mut outcome = Outcome::Ran;
     let mut refusal = None;
     for statement in line.statements.iter().cloned() {
@@ -294,18 +303,19 @@ pub fn cancel(run: &mut Run, role: &Role, cx: &mut Context, id: WaitingId) {
 /// Runs a waiting command.
 fn release(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
     if let Some(Waiting { statement, line, entered_at, .. }) = run.stage.queue.remove(id, true) {
+        let wait = Wait { waited: run.player.now().max(entered_at) - entered_at, turn: line.turn };
         let line = EnteredLine { text: line.text, ..EnteredLine::of(statement, line.author) };
-        continue_branch(run, role, cx, line, run.player.now().max(entered_at) - entered_at);
+        continue_branch(run, role, cx, line, wait);
         report_finished_paste(run);
     }
 }
 
 /// Runs a line that the queue had. It belongs to the undo step and the branch in which it joined the queue.
-fn continue_branch(run: &mut Run, role: &mut Role, cx: &mut Context, line: EnteredLine, waited: Micros) {
+fn continue_branch(run: &mut Run, role: &mut Role, cx: &mut Context, line: EnteredLine, wait: Wait) {
     run.sync();
     let scope = std::mem::replace(&mut run.step_scope, StepScope::Releasing);
     // Nobody awaits the result, and *Commands* lists a refusal.
-    _ = run_now(run, role, cx, line, Manner::Managed, waited);
+    _ = run_now(run, role, cx, line, Manner::Managed, wait);
     run.step_scope = scope;
 }
 
@@ -348,7 +358,7 @@ pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> b
                 role,
                 cx,
                 EnteredLine::of(Statement::Kill(server), Author::Page),
-                Micros(0),
+                Wait::default(),
             ),
         }
         has_run = true;

@@ -26,7 +26,7 @@
 
 use raftarium_analysis::{compare, decide, export, puzzle, search};
 use raftarium_course::lesson;
-use raftarium_narration::{diagram, story, why};
+use raftarium_narration::{chart, diagram, story, why};
 use raftarium_node::live;
 use raftarium_raft::raft;
 use raftarium_sim::{check, examples, facts, figures, recording, script, sim, store, words};

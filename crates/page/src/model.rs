@@ -6,6 +6,7 @@ pub mod announcements;
 pub mod article;
 pub mod branches;
 pub mod caption;
+pub mod chart;
 pub mod compare_runs;
 pub mod console;
 pub mod context;

@@ -1,5 +1,6 @@
 //! The tools and dialogs beside the picture: the console, finding, pictures and the History.
 
+pub mod chart;
 pub mod console;
 pub mod find;
 pub mod history;

@@ -23,7 +23,7 @@ macro_rules! documents {
 
 /// The name and text of each file in `docs/`.
 const DOCUMENTS: &[(&str, &str)] = documents! {
-    "README" "accessibility" "cli" "clients" "differences" "exports" "extending" "faults" "first-lesson" "formats" "history" "inside"
+    "README" "accessibility" "chart" "cli" "clients" "differences" "exports" "extending" "faults" "first-lesson" "formats" "history" "inside"
     "installing" "judge" "languages" "lessons" "library" "library-design" "library-operations" "library-raftq"
     "links" "message-logs" "page" "page-rules" "picture" "plans" "practice" "publishing" "puzzles" "recordings" "releases"
     "script" "search" "server-design" "server-reference" "servers" "store" "teaching" "translation-files"

@@ -40,7 +40,7 @@ pub use finding::Finding;
 pub use invariants::{Invariant, Violation};
 pub use linearize::Verdict;
 
-use crate::raft::ServerId;
+use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::impossible::SetupProblem;
@@ -87,6 +87,14 @@ impl CheckedCluster {
         }
         self.cluster.act(statement)?;
         Ok(self.check_events())
+    }
+
+    /// Like [`CheckedCluster::act`], for a statement that has waited so long for its turn. Only measured times differ.
+    pub(crate) fn act_after(&mut self, statement: &Statement, waited: Micros) -> Result<Vec<Event>, Refused> {
+        self.cluster.waited = waited;
+        let events = self.act(statement);
+        self.cluster.waited = Micros(0);
+        events
     }
 
     /// Runs the next event. Returns `None` if nothing is scheduled.

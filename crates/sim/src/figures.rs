@@ -1,21 +1,22 @@
-//! Statistics over time: elections, terms, commit latency, network traffic and availability.
+//! Statistics over time: elections, terms, commit latency, network traffic, availability, and what the [`clients`] saw.
 //!
 //! Events are counted in at most [`MAX_BUCKETS`] buckets of time; when these run out, neighbours are merged.
 //! Clones share their buckets, so a player can cheaply keep a copy for each keyframe.
 
 mod availability;
+pub mod clients;
 mod csv;
-mod outages;
 mod spread;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use availability::Availability;
-pub use csv::{CSV_HEADER, rows};
-pub use outages::Outages;
+pub use csv::{CLUSTER_COLUMNS, csv_header, rows};
 pub use spread::Spread;
 
+use self::clients::ClientRecord;
+use crate::check::CheckedCluster;
 use crate::host::wire;
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
@@ -23,6 +24,7 @@ use crate::raft::{Index, Micros, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::packet::Body;
+use crate::sim::statement::Statement;
 
 /// Maximum number of buckets. Must be even.
 pub const MAX_BUCKETS: usize = 240;
@@ -37,7 +39,9 @@ pub struct Figures {
     /// The time up to which availability has been counted.
     until: Time,
     availability: Availability,
-    outages: Outages,
+    clients: ClientRecord,
+    /// The number of recorded statements that the cluster refused, as it can in a run with other settings.
+    pub refused_statements: u64,
     term: Term,
     /// When each entry was appended by its leader. Entries are removed once any server applies them.
     appended: BTreeMap<(Index, Term), Time>,
@@ -73,7 +77,8 @@ impl Default for Figures {
             buckets: Vec::new(),
             until: Time(0),
             availability: Availability::NoLeader,
-            outages: Outages::default(),
+            clients: ClientRecord::default(),
+            refused_statements: 0,
             term: Term(0),
             appended: BTreeMap::new(),
             applied: Index(0),
@@ -96,6 +101,7 @@ impl Figures {
     pub fn up_to(&self, now: Time) -> Figures {
         let mut figures = self.clone();
         figures.advance_to(now);
+        figures.clients.advance_to(now);
         figures
     }
 
@@ -113,9 +119,14 @@ impl Figures {
         figures
     }
 
-    /// Returns the periods in which no write could be saved.
-    pub fn outages(&self) -> Outages {
-        self.outages
+    /// Returns what the clients have seen.
+    pub fn clients(&self) -> &ClientRecord {
+        &self.clients
+    }
+
+    /// Adds a command that waits in the page's queue, as [`ClientRecord::add_unsent`] does.
+    pub fn add_unsent(&mut self, statement: &Statement, entered_at: Time) {
+        self.clients.add_unsent(statement, entered_at);
     }
 
     /// Sums all buckets.
@@ -123,21 +134,20 @@ impl Figures {
         self.buckets.iter().fold(Bucket::default(), |total, bucket| total.with(bucket))
     }
 
-    /// Counts an event. `cluster` is the state after it.
-    pub fn record_event(&mut self, event: &Event, cluster: &Cluster) {
+    /// Counts an event. `checked` is the state after it.
+    pub fn record_event(&mut self, event: &Event, checked: &CheckedCluster) {
+        let cluster = &checked.cluster;
         if self.buckets.is_empty() && cluster.is_replay() {
             self.adopt_initial_state(cluster);
         }
         self.advance_to(event.at);
-        if matches!(event.trigger, Trigger::Act(_)) || event.news.iter().any(affects_availability) {
+        let has_changed = is_intervention(event) || event.news.iter().any(affects_availability);
+        if has_changed {
             self.availability = Availability::of(cluster);
             let terms = cluster.machines.values().filter_map(|machine| machine.host.as_ref());
             self.term = terms.map(|host| host.server.current_term).fold(self.term, Term::max);
-            self.outages.update(cluster, event.at);
-        } else if cluster.machines.values().any(|machine| machine.disk.fault.is_some()) {
-            // A faulty disk may begin or cease to block its server in any event.
-            self.outages.update(cluster, event.at);
         }
+        self.clients.record_event(event, checked, has_changed);
         event.news.iter().for_each(|news| self.count_detail(news, event.at));
         let term = self.term;
         self.bucket(event.at).term = term;
@@ -146,7 +156,6 @@ impl Figures {
     /// Takes the initial state from the cluster, because real servers may have been running before the recording began.
     fn adopt_initial_state(&mut self, cluster: &Cluster) {
         self.availability = Availability::of(cluster);
-        self.outages.update(cluster, Time(0));
         for host in cluster.machines.values().filter_map(|machine| machine.host.as_ref()) {
             self.term = self.term.max(host.server.current_term);
             self.applied = self.applied.max(Index(host.store.applied()));
@@ -247,6 +256,13 @@ impl Bucket {
     pub fn bytes_per_command(&self) -> Option<u64> {
         self.bytes.checked_div(self.commands.into())
     }
+}
+
+/// Returns whether an event can begin or end a fault, because it is neither a request nor the cluster's own work.
+fn is_intervention(event: &Event) -> bool {
+    use Trigger::{Act, Arrival, ClientTimer, Load, Timer, Written};
+    let is_request = matches!(&event.trigger, Act(statement) if matches!(**statement, Statement::Ask { .. }));
+    !is_request && !matches!(event.trigger, Arrival(_) | Written(_) | Timer(_) | ClientTimer(_) | Load(_))
 }
 
 /// Whether an effect can change the leader, the term, the servers that a leader reaches, or whether it accepts writes.

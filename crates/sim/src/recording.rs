@@ -36,7 +36,7 @@ use crate::script::settings::changed_settings;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{Setup, Statement};
 
-pub use crate::script::command_line::{Author, CommandLine};
+pub use crate::script::command_line::{Author, CommandLine, Turn};
 pub use crate::script::session::Timed;
 pub use digest::Digest;
 pub use digest_trail::{DigestTrail, Divergence, EventPosition};
@@ -68,6 +68,11 @@ impl Recording {
             |act: &&Timed| matches!(act.statement, Statement::Real(_)) && !act.statement.is_expiry();
         let last_real = self.acts.iter().rev().find(is_real)?;
         (last_real.statement == RealEvent::Off.into()).then_some(last_real.at)
+    }
+
+    /// Returns the number of statements before a time.
+    pub fn count_before(&self, time: Time) -> usize {
+        self.acts.partition_point(|act| act.at < time)
     }
 
     /// Returns the rule set in which a rule is off if the run ever switches it off.

@@ -1,8 +1,8 @@
-//! Copies text to the clipboard. Over plain HTTP the Clipboard API is missing, so the fallback copies from a
+//! Copies text or a picture to the clipboard. Over plain HTTP the Clipboard API is missing, so text is then copied from a
 //! temporary text field.
 
-use js_sys::Reflect;
-use wasm_bindgen::JsCast;
+use js_sys::{Array, Function, Object, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement};
 
@@ -21,6 +21,28 @@ pub fn copy(text: &str, report: impl FnOnce(bool) + 'static) {
         // The fallback also works in an iframe that has no clipboard permission.
         report(JsFuture::from(written).await.is_ok() || copy_from_a_field(&text).is_some());
     });
+}
+
+/// Copies the blob that `png` resolves to, and reports whether the browser allowed it. Safari allows that only during the
+/// press, before the picture is ready, and so the clipboard gets a promise.
+pub fn copy_png(png: &Promise, report: impl FnOnce(bool) + 'static) {
+    let written = write_png(png);
+    spawn_local(async move {
+        report(match written {
+            Ok(written) => JsFuture::from(written).await.is_ok(),
+            Err(_) => false,
+        });
+    });
+}
+
+/// Fails where `ClipboardItem` is missing: over plain HTTP, and before Firefox 127.
+fn write_png(png: &Promise) -> Result<Promise, JsValue> {
+    let window = web_sys::window().ok_or(JsValue::NULL)?;
+    let constructor: Function = Reflect::get(&window, &"ClipboardItem".into())?.dyn_into()?;
+    let content = Object::new();
+    Reflect::set(&content, &"image/png".into(), png)?;
+    let item = Reflect::construct(&constructor, &Array::of1(&content))?;
+    Ok(window.navigator().clipboard().write(&Array::of1(&item)))
 }
 
 /// Selects the text in a field and copies that. `None` if the browser refuses.

@@ -4,12 +4,12 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{Blob, HtmlAnchorElement, HtmlImageElement, Url};
 use yew::Callback;
 
 use crate::ui::browser::canvas::{self, Canvas};
-use crate::ui::browser::{document, fetching, picture as page};
+use crate::ui::browser::{clipboard, document, fetching, picture as page};
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::model::reply::Reply;
@@ -84,17 +84,18 @@ fn download(name: &str, url: &str) {
     }
 }
 
-/// Downloads a view as a picture, or sends [`Reply::PictureFailed`] with the reason.
+/// Downloads or copies a view as a picture, or sends [`Reply::PictureFailed`] with the reason.
 pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<Reply>) {
-    if format == Format::Png && canvas::is_scrambled() {
+    if format != Format::Svg && canvas::is_scrambled() {
         return send.emit(Reply::PictureFailed(phrase!("picture.noise").to_string()));
     }
-    let is_history = matches!(view, View::History | picture::WHOLE_HISTORY);
-    let palette = if is_history { &palette::PAPER } else { palette::for_theme(page.is_dark()) };
+    let is_history = matches!(view, View::History | View::WholeHistory);
+    let palette =
+        if is_history || view == View::Chart { &palette::PAPER } else { palette::for_theme(page.is_dark()) };
     let capture =
         || page::capture_drawing(&document(), View::Ring).ok_or(phrase!("picture.no_ring").to_string());
     let drawing = match view {
-        _ if is_history => history::draw(page, view == picture::WHOLE_HISTORY),
+        _ if is_history => history::draw(page, view == View::WholeHistory),
         View::Stage => capture().map(|ring| {
             let stage = picture::stage::drawing(&ring, page, palette);
             film::find_caption(page)
@@ -107,19 +108,27 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
         Ok(drawing) => drawing,
         Err(why) => return send.emit(Reply::PictureFailed(why)),
     };
-    let title = Title::of(page.run, run_link(page));
+    let title = Title::of_view(page, view, run_link(page));
     let name = format!("{} {}", page.run.name, view.word());
     let send = send.clone();
-    spawn_local(async move {
-        let file = picture::svg_document(&title, &drawing, palette, &font_face_rules().await);
-        match format {
-            Format::Svg => download_text(&format!("{name}.svg"), &file),
-            Format::Png => match render_png(&file).await {
-                Ok(url) => download(&format!("{name}.png"), &url),
+    let file = async move { picture::svg_document(&title, &drawing, palette, &font_face_rules().await) };
+    match format {
+        Format::Svg => spawn_local(async move { download_text(&format!("{name}.svg"), &file.await) }),
+        Format::Png => spawn_local(async move {
+            match render_png(&file.await).await.and_then(|png| Url::create_object_url_with_blob(&png)) {
+                Ok(url) => download_and_revoke(&format!("{name}.png"), url),
                 Err(_) => send.emit(Reply::PictureFailed(phrase!("picture.no_png").to_string())),
-            },
+            }
+        }),
+        Format::Clipboard => {
+            let png = future_to_promise(async move { render_png(&file.await).await.map(Into::into) });
+            let name = picture::name_view(page, view);
+            clipboard::copy_png(&png, move |is_copied| {
+                let refusal = || Reply::PictureFailed(phrase!("picture.no_clipboard").to_string());
+                send.emit(if is_copied { Reply::PictureCopied(name) } else { refusal() });
+            });
         }
-    });
+    }
 }
 
 /// Returns an address that opens the run in the picture; `None` if there is no short one.
@@ -178,10 +187,14 @@ pub(crate) async fn let_browser_work() {
     let _ = JsFuture::from(turn).await;
 }
 
-/// Rasterizes an SVG and returns it as a data URL.
-async fn render_png(svg: &str) -> Result<String, JsValue> {
+/// Rasterizes an SVG.
+async fn render_png(svg: &str) -> Result<Blob, JsValue> {
     let canvas = rasterize(svg, PNG_SCALE).await?;
-    // A canvas that is too large for the device gives an empty URL. On an iPhone, the limit is 16 million pixels.
-    let url = canvas.element.to_data_url_with_type("image/png")?;
-    if url.starts_with("data:image/png") { Ok(url) } else { Err(JsValue::NULL) }
+    let png = Promise::new(&mut |resolve, reject| {
+        if let Err(why) = canvas.element.to_blob(&resolve) {
+            _ = reject.call1(&JsValue::NULL, &why);
+        }
+    });
+    // A canvas that is too large for the device gives `null`. On an iPhone, the limit is 16 million pixels.
+    JsFuture::from(png).await?.dyn_into()
 }

@@ -66,6 +66,8 @@ impl OutlineIcon {
         OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M9.5 10a2.5 2.5 0 1 1 2.5 2.5v1M12 17v.1");
     pub const CONSOLE: OutlineIcon = OutlineIcon("M3 4h18v16H3zM7 9l3 3-3 3M12.5 15H17");
     pub const HISTORY: OutlineIcon = OutlineIcon("M3 4h18v16H3zM3 13h18M6 16.5h7");
+    pub const CHART: OutlineIcon = OutlineIcon("M3 4v16h18M7 16h1M11 16h1M13 7h5M19 15h1");
+    pub const COPY: OutlineIcon = OutlineIcon("M9 9h11v11H9zM5 15H4V4h11v1");
     pub const INSPECTOR: OutlineIcon = OutlineIcon("M3 4h18v16H3zM14.5 4v16M17 8h1.5M17 11h1.5");
     pub const LEGEND: OutlineIcon = OutlineIcon("M3 5h4v4H3zM3 15h4v4H3zM11 7h10M11 17h10");
     pub const WATCH: OutlineIcon = OutlineIcon("M7 4l13 8-13 8z");

@@ -78,7 +78,7 @@ impl App {
             ("frame", true),
             (narrator, true),
             (ROW_CLASSES[servers.clamp(3, 7) - 3], true),
-            ("has-history", layout.picture == Picture::History),
+            ("has-history", layout.picture.is_over_time()),
             ("prefers-logs", layout.picture == Picture::Logs),
             ("has-tool", layout.tool.is_some()),
             ("has-commands-cell", layout.has_commands_cell()),
@@ -158,6 +158,8 @@ impl App {
                 if page.has_menu() { { menu::view(page, &self.send) } }
                 if page.shows_history() {
                     <div class="picture-controls">{ view::diagram::tools::view(page.run.viewport.level, &self.send) }</div>
+                } else if page.shows_chart() {
+                    <div class="picture-controls">{ view::chart::tools(&self.send) }</div>
                 }
             </>
         }
@@ -240,7 +242,7 @@ impl App {
                             { story.status.clone() }
                         </section>
                         <div class={classes!("cluster", options_class)} oncontextmenu={menu::expand_on_right_click(send)}>
-                            if page.run.viewport.scene.is_some() { { view::diagram::view(page, send) } } else {
+                            if page.run.viewport.scene.is_some() { { view::diagram::view(page, send) } } else if page.run.chart.scene.is_some() { { view::chart::view(page, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={ring.frame.clone()} now={ring.now} selection={page.run.selection} select={self.select.clone()}
                                 say={self.on_statement.clone()} reduced_motion={page.run.playback.reduced_motion} blink={page.run.min_visible_flight()} present={page.surface.is_presenting}
@@ -281,7 +283,7 @@ impl App {
         };
         match page.layout().picture {
             _ if page.comparison_shown().is_some() => Html::default(),
-            Picture::Puzzle => Html::default(),
+            Picture::Puzzle | Picture::Chart => Html::default(),
             Picture::History => view::diagram::holdings::view(&page.run.frame, quiz),
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
@@ -296,7 +298,7 @@ impl App {
         let layout = page.layout();
         let has_data = match layout.tool {
             Some(Tool::Commands) => true,
-            _ if layout.picture == Picture::History => false,
+            _ if layout.picture.is_over_time() => false,
             Some(tool) => layout.has_commands_cell() && !matches!(tool, Tool::Data | Tool::Inside),
             None => true,
         };

@@ -1,4 +1,5 @@
-//! The comparison of two runs on one clock: two rings with their logs, two Histories, or a table of results.
+//! The comparison of two runs on one clock: two rings with their logs, two Histories, or the clients' charts
+//! with a table of results.
 
 pub(crate) mod what_if;
 
@@ -28,6 +29,7 @@ use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::runs::show_name;
 use crate::ui::state::run::compare_runs::HISTORY_SIZE;
 use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::chart::pair::{ChartPair, Side};
 use crate::ui::view::console::sentence;
 use crate::ui::view::logs::{self, LogsForPurpose};
 use crate::ui::view::ring::{FreePlay, Ring};
@@ -47,6 +49,7 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
             <h2 id="dialog-title" class="out-of-sight">{ phrase!("dialog.two_runs").text() }</h2>
             if beside.view == ComparedView::Results {
                 <div class="compared-results" tabindex="0">
+                    <ChartPair sides={list_sides(beside)} />
                     <div>
                         <p>{ beside.comparison.sentence([left, right]) }</p>
                         if beside.comparison.first.is_some() { { button("btn", phrase!("compare.first").text(), Action::Compare(CompareAction::First), send) } }
@@ -60,6 +63,15 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
             { controls(beside, send) }
         </div>
     }
+}
+
+fn list_sides(beside: &RunComparison) -> Vec<Side> {
+    let side = |index: usize| Side {
+        name: show_name(&beside.names[index]).to_string(),
+        record: beside.comparison.counts[index].clients.first().cloned().unwrap_or_default(),
+        warning: beside.comparison.warn_of_refusals(index),
+    };
+    vec![side(0), side(1)]
 }
 
 fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {

@@ -20,6 +20,7 @@ use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
 use crate::ui::view::palette::PaletteList;
+use crate::ui::view::save_picture;
 use crate::ui::view::{compare_runs, header, library, main_menu, share};
 use crate::words::language::phrase;
 
@@ -120,10 +121,13 @@ fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) 
         }
         Overlay::Share => {
             let has_own_link = page.lesson().is_some() || page.unmodified_scenario().is_some();
-            let exports = page.run().map(|_| share::exports(dialog == Dialog::Picture, send));
+            let pictures = page.with_run().map(
+                |page| html! { <>{ save_picture::of_screen(&page, send) }{ share::story::view(&page) }</> },
+            );
+            let exports = page.run().map(|_| share::exports(page, dialog == Dialog::Picture, send));
             (
                 phrase!("top.share"),
-                html! { <>{ share::view_with_story(&page.screen.sharing, has_own_link, page.with_run().map(|page| share::story::view(&page)).unwrap_or_default(), send) }{ for exports }</> },
+                html! { <>{ share::view_with_story(&page.screen.sharing, has_own_link, pictures.unwrap_or_default(), send) }{ for exports }</> },
             )
         }
     };

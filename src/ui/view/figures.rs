@@ -1,74 +1,52 @@
-//! The Figures panel: the run's measurements as charts, a table or a CSV file.
-//!
-//! It re-renders only after an event, and only while it is open.
+//! The Figures panel: the run's measurements as tables, or as a CSV file.
 
 use yew::prelude::*;
 
-use crate::figures::{Bucket, Figures as Measured};
+use crate::chart::words;
+use crate::figures::clients::{Request, TimeRange};
+use crate::figures::{Availability, Bucket, Figures as Measured};
 use crate::raft::{Micros, Time};
 use crate::ui::base::clock;
-use crate::ui::base::moment::Moment;
-use crate::ui::state::model::action::{Action, DownloadAction};
+use crate::ui::state::model::action::{DownloadAction, ToolAction};
+use crate::ui::state::model::chart::ChartAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::screen::Dialog;
-use crate::ui::state::tools::picture::chart::{self, Chart, HEIGHT, WIDTH};
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::tools::chart::{collect_record, find_range, list_notable};
+use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::chart;
 use crate::words::language::phrase;
 use crate::words::span;
 
-const MAX_TABLE_ROWS: usize = 24;
+const MAX_TABLE_ROWS: usize = 12;
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub moment: Moment,
-    pub send: Callback<Msg>,
-}
-
-/// The Figures panel.
-#[component]
-pub fn Figures(props: &Props) -> Html {
-    let table_is_open = use_state(|| false);
-    let figures = &props.moment.figures;
-    let send = |msg: Action| props.send.reform(move |_: MouseEvent| msg.clone().into());
-    let toggle = {
-        let open = table_is_open.clone();
-        Callback::from(move |_: MouseEvent| open.set(!*open))
+/// Draws the panel: first what the clients saw in the chosen range, and then the servers' work up to the playhead.
+pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let record = collect_record(page);
+    let whole = TimeRange::up_to(record.until());
+    let range = find_range(page).and_then(|range| range.within(whole)).unwrap_or(whole);
+    let summary = record.summarize(range);
+    let notable = list_notable(&record, range);
+    let draw_request = |request: &Request| {
+        let text = words::describe_request(request, &page.run.frame.cluster);
+        html! { <li>{ button("link-button", &text, ChartAction::Pick(*request).into(), send) }</li> }
     };
     html! {
         <div class="panel figures">
             <div class="figure-deeds">
-                <button class="btn" title={phrase!("chart.csv.hint").text()} onclick={send(Action::Download(DownloadAction::Figures))}>{ phrase!("chart.csv").text() }</button>
-                <button class="btn" onclick={send(Action::Show(Dialog::Picture))}>{ phrase!("chart.picture").text() }</button>
-                <button class="btn" aria-expanded={table_is_open.to_string()} onclick={toggle}>{ phrase!("chart.table").text() }</button>
+                <button class="btn" aria-pressed={page.shows_chart().to_string()} onclick={send_on_click(ToolAction::Toggle(Pane::Chart).into(), send)}>{ phrase!("clients_chart.title").text() }</button>
+                <button class="btn" title={phrase!("chart.csv.hint").text()} onclick={send_on_click(DownloadAction::Figures.into(), send)}>{ phrase!("chart.csv").text() }</button>
             </div>
-            { if *table_is_open { table(&figures.coarser(MAX_TABLE_ROWS)) } else { charts(figures) } }
+            { chart::range::view(page, send) }
+            <p><b>{ words::write_headline(&record, &summary) }</b>{ " " }{ words::write_summary(&record, &summary) }</p>
+            { chart::table(&record, range) }
+            if !notable.is_empty() {
+                <h3>{ phrase!("clients_chart.notable").text() }</h3>
+                <ul>{ for notable.iter().map(draw_request) }</ul>
+            }
+            <h3>{ phrase!("chart.servers").text() }</h3>
+            { table(&page.run.frame.figures.coarser(MAX_TABLE_ROWS)) }
         </div>
-    }
-}
-
-fn charts(figures: &Measured) -> Html {
-    html! {
-        <div key="charts">
-            { for chart::all(figures).iter().map(chart_figure) }
-            <p class="axis"><span>{ clock::seconds(Time(0)) }</span><span>{ phrase!("chart.per_point", span = span(figures.width())).to_string() }</span><span>{ clock::seconds(figures.until()) }</span></p>
-            <p>{ chart::describe_outages(figures.outages()) }</p>
-        </div>
-    }
-}
-
-fn chart_figure(chart: &Chart) -> Html {
-    let mark = |(index, mark): (usize, &chart::StyledPath)| html! { <path key={index} class={mark.class.clone()} d={mark.d.clone()} /> };
-    html! {
-        <figure class="chart" key={chart.name} data-figure={chart.name}>
-            <figcaption><b>{ chart.title }</b><span>{ &chart.value }</span></figcaption>
-            <div class="plot">
-                <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" role="img" aria-label={chart.said.clone()}>
-                    { crate::ui::draw::glyph::definitions() }
-                    { for chart.marks.iter().enumerate().map(mark) }
-                </svg>
-                <small aria-hidden="true">{ &chart.top }</small>
-            </div>
-            <p class="key">{ chart.key }</p>
-        </figure>
     }
 }
 
@@ -80,7 +58,7 @@ fn table(figures: &Measured) -> Html {
         phrase!("chart.table.others").text(),
     ];
     html! {
-        <table class="figure-table" key="table">
+        <table class="figure-table">
             <thead><tr>{ for titles.iter().map(|head| html! { <th key={*head} scope="col">{ *head }</th> }) }</tr></thead>
             <tbody>{ for figures.buckets().map(|(from, bucket)| row(from, bucket)) }</tbody>
         </table>
@@ -94,11 +72,13 @@ fn row(from: Time, bucket: &Bucket) -> Html {
         0 => phrase!("chart.table.no_election").to_string(),
         begun => phrase!("chart.table.elections", n = begun, won = bucket.won).to_string(),
     };
+    let all = bucket.time.iter().map(|time| time.0).sum();
+    let available = (100 * bucket.time[Availability::Available as usize].0).checked_div(all).unwrap_or(0);
     let others = [
         elections,
         phrase!("count.messages", n = bucket.messages).to_string(),
         phrase!("count.bytes", n = bucket.bytes).to_string(),
-        phrase!("chart.table.available", share = chart::format_availability(bucket)).to_string(),
+        phrase!("chart.table.available", share = format!("{available} %")).to_string(),
     ];
     let lines = |lines: &[String]| lines.iter().map(|line| html! { <div>{ line }</div> }).collect::<Html>();
     html! {

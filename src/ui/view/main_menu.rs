@@ -39,8 +39,8 @@ impl Entry {
 
     fn view(self, icon: Option<OutlineIcon>, send: &Callback<Msg>) -> Html {
         let Entry { id, name, description, action } = self;
-        // The History isn't a tool, so opening it wouldn't close the menu.
-        let closes_menu = action == ToolAction::Toggle(Pane::History).into();
+        // A picture isn't a tool, so opening it wouldn't close the menu.
+        let closes_menu = matches!(action, Action::Tool(ToolAction::Toggle(Pane::History | Pane::Chart)));
         let send = send.clone();
         let send = Callback::from(move |msg| {
             if closes_menu {
@@ -143,7 +143,9 @@ fn list_places() -> [(OutlineIcon, Entry); 5] {
 fn list_further_entries(can_edit_logs: bool, add_server: Action) -> Vec<Entry> {
     let history = ToolAction::Toggle(Pane::History).into();
     let history = Entry::new("history", phrase!("dock.history"), phrase!("main_menu.history"), history);
-    let mut entries = vec![history];
+    let chart = ToolAction::Toggle(Pane::Chart).into();
+    let chart = Entry::new("chart", phrase!("clients_chart.title"), phrase!("main_menu.chart"), chart);
+    let mut entries = vec![history, chart];
     let places = list_places();
     for tool in Tool::ALL {
         let is_place = places.iter().any(|(_, place)| place.id == tool.id());

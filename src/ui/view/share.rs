@@ -11,21 +11,20 @@ use crate::lesson::parcel;
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::browser::clipboard;
-use crate::ui::state::model::action::{Action, DownloadAction, PageAction};
+use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::picture::{Format, View};
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::runs::RunsAction;
 use crate::ui::state::model::sharing::{LinkOption, ShareAction, Sharing};
 use crate::ui::state::run::embed;
 use crate::ui::state::shell::sharing::describe_copy;
-use crate::ui::state::tools::picture::WHOLE_HISTORY;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
 use crate::ui::view::save_picture;
 use crate::words::language::{Phrase, phrase};
 use crate::words::{self, with_gap};
 
-/// Renders the dialog's content, with the buttons of [`story::view`] under those for a picture.
+/// Renders the dialog's content, with `story` under the link: the buttons for a picture, and those of [`story::view`].
 pub(crate) fn view_with_story(sharing: &Sharing, in_lesson: bool, story: Html, send: &Callback<Msg>) -> Html {
     html! { <Share sharing={sharing.clone()} {in_lesson} {story} send={send.clone()} /> }
 }
@@ -93,12 +92,6 @@ fn Share(props: &Props) -> Html {
                 <button class={classes!("btn", if long { "primary" } else { "plain" })} autofocus={long} onclick={file}>{ phrase!("share.save_file").text() }</button>
                 { copy_button(phrase!("share.copy_link").text(), ShareAction::Copy, !long) }
             </div>
-            if embed::requests_history(page) {
-                { picture_row(phrase!("picture.visible_history").text(), View::History, send) }
-                { picture_row(phrase!("picture.whole_history").text(), WHOLE_HISTORY, send) }
-            } else {
-                { picture_row(phrase!("share.ring_log").text(), View::Stage, send) }
-            }
             { story.clone() }
             <details>
                 <summary>{ phrase!("share.how_opens").text() }</summary>
@@ -120,17 +113,6 @@ fn Share(props: &Props) -> Html {
                 <div class="row">{ copy_button(phrase!("share.copy_snippet").text(), ShareAction::CopySnippet, false) }</div>
             </details>
             <details open={sharing.is_assignment}><summary>{ phrase!("share.make_assignment").text() }</summary>{ assignment(sharing, send) }</details>
-        </div>
-    }
-}
-
-/// Renders a row of buttons that save `view` as PNG or SVG.
-fn picture_row(name: &'static str, view: View, send: &Callback<Msg>) -> Html {
-    html! {
-        <div class="row" role="group" aria-label={name}>
-            <span class="for-slides">{ name }</span>
-            { button("btn", "PNG", Action::Download(DownloadAction::Picture(view, Format::Png)), send) }
-            { button("btn", "SVG", Action::Download(DownloadAction::Picture(view, Format::Svg)), send) }
         </div>
     }
 }
@@ -250,12 +232,12 @@ fn switch((choice, word, on): (LinkOption, &'static str, bool), send: &Callback<
 }
 
 /// Draws the exports that aren't links: all pictures, and the files for other programs.
-pub(crate) fn exports(shows_pictures: bool, send: &Callback<Msg>) -> Html {
+pub(crate) fn exports(page: &Page, shows_pictures: bool, send: &Callback<Msg>) -> Html {
     let export =
         |label: Phrase, form| button("btn", label.text(), Action::Runs(RunsAction::ExportTrace(form)), send);
     html! {
         <div class="share">
-            <details open={shows_pictures}><summary>{ phrase!("share.other_pictures").text() }</summary>{ save_picture::view(send) }</details>
+            <details open={shows_pictures}><summary>{ phrase!("share.other_pictures").text() }</summary>{ for page.with_run().map(|page| save_picture::view(&page, send)) }</details>
             <details>
                 <summary>{ phrase!("runs.other_programs").text() }</summary>
                 <div class="row">

@@ -50,7 +50,7 @@ fn playback(page: &RunPage, may_caption: bool, send: &Callback<Msg>) -> Html {
         && is_own_run
         && layout.surface == SurfaceKind::Page
         && !page.is_run_of_figure_2();
-    let shows_whole_run = !playback.playing || layout.picture == Picture::History || page.surface.has_strip;
+    let shows_whole_run = !playback.playing || layout.picture.is_over_time() || page.surface.has_strip;
     html! {
         <>
             <PlaybackButtons playing={playback.playing} send={send.clone()} />
@@ -95,7 +95,9 @@ fn Dock(Props { layout, has_run, send }: &Props) -> Html {
     let has_run = *has_run;
     html! {
         <div class="dock">
-            if has_run {
+            if has_run && layout.picture == Picture::Chart {
+                { item("btn plain open-history", OutlineIcon::CHART, phrase!("clients_chart.short").text(), Some(true), Action::Tool(ToolAction::Toggle(Pane::Chart))) }
+            } else if has_run {
                 { item("btn plain open-history", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Action::Tool(ToolAction::Toggle(Pane::History))) }
             }
             if has_run && layout.surface == SurfaceKind::Page {

@@ -23,10 +23,9 @@ use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, icon_button, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{self, sentence};
-use crate::ui::view::figures::Figures;
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
-use crate::ui::view::{branches, diagram, health, legend, why};
+use crate::ui::view::{branches, diagram, figures, health, legend, why};
 use crate::words::language::phrase;
 
 const OPEN_FOLD_ID: &str = "open-fold";
@@ -101,7 +100,7 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
     let other_picture = match picture {
         Picture::Ring => Some(phrase!("tool.show_logs")),
         Picture::Logs => Some(phrase!("tool.show_ring")),
-        Picture::History | Picture::Puzzle => None,
+        Picture::History | Picture::Chart | Picture::Puzzle => None,
     };
     html! {
         <div class="tool-head">
@@ -124,7 +123,7 @@ fn content(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<
             let rules = html! { <Rules rules={moment.cluster.rules} searching={page.services.search.clone()} send={send.clone()} /> };
             unless_locked(Lock::Settings, page.visitor.locks, rules)
         }
-        Tool::Figures => html! { <Figures {moment} send={send.clone()} /> },
+        Tool::Figures => figures::view(page, send),
         Tool::Branches => html! {
             <div class="panel">{ branches::draw(&page.run.branches, page.visit.can_undo_and_redo(page.is_own()), page.run.player.recording().ever_broken(), send) }<p role="status">{ sentence(&page.run.comparison_error) }</p></div>
         },

@@ -55,7 +55,7 @@ fn on_click(send: &Callback<Msg>, msg: ExplainAction) -> Callback<MouseEvent> {
 }
 
 fn answer(
-    OpenExplanation { why, news }: &OpenExplanation,
+    OpenExplanation { request, why, news }: &OpenExplanation,
     cluster: &Cluster,
     draw_repairs: &dyn Fn(&Diagnosis) -> Html,
     send: &Callback<Msg>,
@@ -67,6 +67,7 @@ fn answer(
     });
     html! {
         <section class="why">
+            if !request.is_empty() { <p class="asked" role="status"><b>{ request }</b></p> }
             { for diagnosis.map(|it| draw_problem(&it.reason, draw_repairs(&it))) }
             <p class="asked" role="status">{ &why.sentence }</p>
             { event_list(phrase!("why.steps").text(), &why.steps, why.earlier, why.event, send) }

@@ -1,13 +1,13 @@
 //! The statistics that a comparison shows for each run.
 
-use std::collections::BTreeMap;
-
 use super::CheckedEvent;
+use crate::figures::Spread;
+use crate::figures::clients::{ClientRecord, Summary, TimeRange};
 use crate::raft::note::{CommittedBy, Note};
-use crate::raft::{Index, Micros, Term, Time};
-use crate::sim::event::{EventDetail, Outcome};
-use crate::sim::statement::ClientId;
+use crate::raft::{Index, Micros, Term};
+use crate::sim::event::EventDetail;
 use crate::words;
+use crate::words::language::phrase;
 
 /// Totals over the events of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,26 +26,22 @@ pub struct Counts {
     /// Number of times that a server deleted conflicting entries.
     pub conflicts: u64,
     pub crashes: u64,
-    /// Client operations that were answered.
-    pub answered: u64,
-    /// Client operations whose outcome the client never learned.
-    pub unknown: u64,
+    /// The recorded statements that the cluster refused, such as a `remove` while there is no leader.
+    pub refused_statements: u64,
     /// Events that violated an invariant.
     pub violations: u64,
-    /// How long each answered operation took.
-    latencies: Vec<Micros>,
-    invocation_times: BTreeMap<(ClientId, u64), Time>,
+    /// What the clients saw. A script with several cases has a record for each.
+    pub clients: Vec<ClientRecord>,
 }
 
 impl Counts {
     pub(super) fn record(&mut self, happened: &CheckedEvent) {
         self.events += 1;
         self.violations += u64::from(happened.broke);
-        let at = happened.event.at;
-        happened.event.news.iter().for_each(|news| self.count_detail(at, news));
+        happened.event.news.iter().for_each(|news| self.count_detail(news));
     }
 
-    fn count_detail(&mut self, at: Time, news: &EventDetail) {
+    fn count_detail(&mut self, news: &EventDetail) {
         match news {
             EventDetail::Sent(_) => self.sent += 1,
             EventDetail::Lost(..) => self.lost += 1,
@@ -56,49 +52,46 @@ impl Counts {
             EventDetail::Server(_, Note::Committed { index, by: CommittedBy::Majority, .. }) => {
                 self.committed = self.committed.max(*index);
             }
-            EventDetail::Invoked { client, sequence, .. } => {
-                _ = self.invocation_times.insert((*client, *sequence), at)
-            }
-            EventDetail::Closed { client, sequence, outcome, .. } => {
-                let since = self.invocation_times.remove(&(*client, *sequence));
-                match outcome {
-                    Outcome::Answered(_) => {
-                        self.answered += 1;
-                        self.latencies.extend(since.map(|since| at - since));
-                    }
-                    Outcome::Unknown => self.unknown += 1,
-                    Outcome::NotLeader | Outcome::Busy => {}
-                }
-            }
             _ => {}
         }
     }
 
-    /// Returns a percentile of the answered operations' latencies; `None` if there are none.
-    pub fn latency(&self, percentile: usize) -> Option<Micros> {
-        let mut sorted = self.latencies.clone();
-        sorted.sort();
-        let rank = (sorted.len() * percentile).div_ceil(100);
-        sorted.get(rank.saturating_sub(1)).copied()
-    }
-
     /// Returns a label and a formatted value for each statistic.
     pub fn rows(&self) -> Vec<(&'static str, String)> {
-        let latency = |percentile| self.latency(percentile).map_or("–".into(), words::span);
-        vec![
-            ("elections won", self.elections.to_string()),
-            ("highest term", self.term.to_string()),
-            ("messages sent", self.sent.to_string()),
-            ("messages lost", self.lost.to_string()),
-            ("entries committed", self.committed.to_string()),
-            ("conflicts deleted", self.conflicts.to_string()),
-            ("crashes", self.crashes.to_string()),
-            ("operations answered", self.answered.to_string()),
-            ("operations unknown", self.unknown.to_string()),
-            ("latency, median", latency(50)),
-            ("latency, 99 of 100", latency(99)),
-            ("invariants broken", self.violations.to_string()),
-            ("events", self.events.to_string()),
-        ]
+        let mut summaries = Vec::new();
+        let mut latencies = Spread::default();
+        for record in &self.clients {
+            let whole = TimeRange::up_to(record.until());
+            summaries.push(record.summarize(whole));
+            latencies.add_all(&record.measure_latencies(whole));
+        }
+        let sum = |count: fn(&Summary) -> u64| summaries.iter().map(count).sum::<u64>().to_string();
+        let format = |time: Option<Micros>| time.map_or("–".into(), words::span);
+        let rows = [
+            (phrase!("compare.row.answered"), sum(|it| it.answered)),
+            (phrase!("compare.row.refused"), sum(|it| it.refused)),
+            (phrase!("compare.row.unknown"), sum(|it| it.unknown)),
+            (phrase!("compare.row.waiting"), sum(|it| it.waiting)),
+            (phrase!("compare.row.missed"), sum(|it| it.missed)),
+            (phrase!("compare.row.untrue"), sum(|it| it.old + it.wrong)),
+            (
+                phrase!("compare.row.gap"),
+                format(summaries.iter().filter_map(|it| it.longest_gap).map(TimeRange::length).max()),
+            ),
+            (phrase!("compare.row.median"), format(latencies.percentile(50).map(Micros))),
+            (phrase!("compare.row.p99"), format(latencies.percentile(99).map(Micros))),
+            (phrase!("compare.row.slowest"), format(summaries.iter().filter_map(|it| it.slowest).max())),
+            (phrase!("compare.row.not_run"), self.refused_statements.to_string()),
+            (phrase!("compare.row.elections"), self.elections.to_string()),
+            (phrase!("compare.row.term"), self.term.to_string()),
+            (phrase!("compare.row.sent"), self.sent.to_string()),
+            (phrase!("compare.row.lost"), self.lost.to_string()),
+            (phrase!("compare.row.committed"), self.committed.to_string()),
+            (phrase!("compare.row.conflicts"), self.conflicts.to_string()),
+            (phrase!("compare.row.crashes"), self.crashes.to_string()),
+            (phrase!("compare.row.violations"), self.violations.to_string()),
+            (phrase!("compare.row.events"), self.events.to_string()),
+        ];
+        rows.into_iter().map(|(label, value)| (label.text(), value)).collect()
     }
 }

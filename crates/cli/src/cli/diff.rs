@@ -9,6 +9,8 @@ use super::file;
 use super::output::Output;
 use crate::check::CheckedCluster;
 use crate::compare::{self, CheckedEvent};
+use crate::figures::Figures;
+use crate::figures::clients::ClientRecord;
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::run::Observer;
@@ -26,14 +28,23 @@ pub struct Diff {
     right: PathBuf,
 }
 
-/// Collects the events of all cases of a script.
+/// Collects the events of all cases of a script, and what the clients of each case saw.
 #[derive(Default)]
-struct EventLog(Vec<CheckedEvent>);
+struct EventLog {
+    events: Vec<CheckedEvent>,
+    figures: Figures,
+    clients: Vec<ClientRecord>,
+}
 
 impl Observer for EventLog {
     fn event(&mut self, event: &Event, watched: &CheckedCluster) {
         let broke = watched.witness.violations().last().is_some_and(|last| last.event == event.id);
-        self.0.push(CheckedEvent { event: event.clone(), broke });
+        self.events.push(CheckedEvent { event: event.clone(), broke });
+        self.figures.record_event(event, watched);
+    }
+
+    fn ended(&mut self, _name: Option<&str>, watched: &CheckedCluster) {
+        self.clients.push(std::mem::take(&mut self.figures).up_to(watched.cluster.now).clients().clone());
     }
 }
 
@@ -41,23 +52,25 @@ impl Observer for EventLog {
 pub fn diff(arguments: &Diff) -> ExitCode {
     let logs = [&arguments.left, &arguments.right].map(|path| play_file(path));
     let [Some(left), Some(right)] = logs else { return ExitCode::from(2) };
-    let comparison = compare::events(left.into_iter(), right.into_iter());
+    let mut comparison = compare::events(left.events.into_iter(), right.events.into_iter());
+    comparison.counts[0].clients = left.clients;
+    comparison.counts[1].clients = right.clients;
     let mut output = Output::new();
     output.line(format!("{}\n", comparison.sentence(["A", "B"])));
-    output.line(format!("{:<22} {:>12} {:>12}", "", "A", "B"));
+    output.line(format!("{:<26} {:>12} {:>12}", "", "A", "B"));
     for (what, left, right) in comparison.table() {
-        output.line(format!("{what:<22} {left:>12} {right:>12}"));
+        output.line(format!("{what:<26} {left:>12} {right:>12}"));
     }
     ExitCode::from(u8::from(comparison.first.is_some()))
 }
 
 /// Plays a file and returns its events. Prints the error and returns `None` if it cannot be read.
-fn play_file(path: &Path) -> Option<Vec<CheckedEvent>> {
+fn play_file(path: &Path) -> Option<EventLog> {
     let name = escaped(&path.display().to_string());
     let text = file::read_script(path, MAX_SCRIPT_BYTES).map_err(|why| eprintln!("{name}: {why}")).ok()?;
     let script =
         Script::parse(&text).map_err(|unreadable| eprintln!("{}", unreadable.explain(&name))).ok()?;
     let mut log = EventLog::default();
     script::run(&script, &mut log);
-    Some(log.0)
+    Some(log)
 }

@@ -1,4 +1,4 @@
-//! `raftarium export --as FORM FILE`: prints a run as a diagram, or in a format for other tools.
+//! `raftarium export --as FORM FILE`: prints a run as a diagram or a chart, or in a format for other tools.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -7,10 +7,15 @@ use clap::{Args, ValueEnum};
 
 use super::file;
 use super::output::Output;
+use crate::chart::{self, Chart, Options};
 use crate::check::CheckedCluster;
+use crate::diagram::svg::{self, Paint};
 use crate::diagram::{self, Refusal, Request};
 use crate::export::{Exporter, Form};
+use crate::figures::Figures;
+use crate::figures::clients::TimeRange;
 use crate::raft::Time;
+use crate::recording::saved::SavedRun;
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::run::Observer;
@@ -27,13 +32,13 @@ pub struct Export {
     /// The case to export, if the script has several.
     #[arg(long, value_name = "NAME")]
     case: Option<String>,
-    /// For `svg`: whether the diagram uses everyday words or the Raft paper's terms.
+    /// For `svg` and `chart`: whether the picture uses everyday words or the Raft paper's terms.
     #[arg(long, value_name = "WORDS")]
     words: Option<Words>,
-    /// For `svg`: the time of the run at which the diagram begins, such as `250ms`.
+    /// For `svg` and `chart`: the time of the run at which the picture begins, such as `250ms`.
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     from: Option<Time>,
-    /// For `svg`: the time at which the diagram ends.
+    /// For `svg` and `chart`: the time at which the picture ends.
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     to: Option<Time>,
     /// The recording or script, or a link to a run; `-` is the standard input.
@@ -52,6 +57,8 @@ enum FormatName {
     Tla,
     /// A space-time diagram, with a row for each server and arrows for the messages.
     Svg,
+    /// The clients' chart as SVG, with a mark for each request, and the faults and leaders.
+    Chart,
 }
 
 /// The values of `--words`.
@@ -67,7 +74,7 @@ enum Words {
 pub fn export(arguments: &Export) -> ExitCode {
     let name = escaped(&arguments.file.display().to_string());
     match read_case(arguments, &name)
-        .and_then(|script| print(&script, arguments).map_err(|why| format!("{name}: {why}")))
+        .and_then(|(text, script)| print(&text, &script, arguments).map_err(|why| format!("{name}: {why}")))
     {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
@@ -77,15 +84,20 @@ pub fn export(arguments: &Export) -> ExitCode {
     }
 }
 
-fn print(script: &Script, arguments: &Export) -> Result<(), String> {
+fn print(text: &str, script: &Script, arguments: &Export) -> Result<(), String> {
+    if arguments.to.is_some_and(|to| to < arguments.from.unwrap_or_default()) {
+        return Err("--to must not be before --from".into());
+    }
+    select_paper_words(arguments.words == Some(Words::Paper));
     let form = match arguments.form {
         FormatName::Jsonl => Form::JsonLines,
         FormatName::Shiviz => Form::ShiViz,
         FormatName::Tla => Form::Tla,
         FormatName::Svg => return print_diagram(script, arguments),
+        FormatName::Chart => return print_chart(text, script, arguments),
     };
     if arguments.words.is_some() || arguments.from.or(arguments.to).is_some() {
-        return Err("--words, --from and --to work only with --as svg".into());
+        return Err("--words, --from and --to work only with --as svg and --as chart".into());
     }
     script::run(script, &mut Printer { form, exporter: None, output: Output::new() });
     Ok(())
@@ -94,10 +106,6 @@ fn print(script: &Script, arguments: &Export) -> Result<(), String> {
 fn print_diagram(script: &Script, &Export { words, from, to, .. }: &Export) -> Result<(), String> {
     let request =
         Request { from: from.unwrap_or_default(), to, has_paper_words: words == Some(Words::Paper) };
-    if to.is_some_and(|to| to < request.from) {
-        return Err("--to must not be before --from".into());
-    }
-    select_paper_words(request.has_paper_words);
     let document = diagram::export(script, request).map_err(|why| match why {
         Refusal::TooLong(full) => format!(
             "{why}. Draw a part of it with --from and --to, such as --to {}ms",
@@ -109,6 +117,25 @@ fn print_diagram(script: &Script, &Export { words, from, to, .. }: &Export) -> R
     Ok(())
 }
 
+fn print_chart(text: &str, script: &Script, &Export { from, to, .. }: &Export) -> Result<(), String> {
+    let mut counter = Counter::default();
+    script::run(script, &mut counter);
+    let mut record = counter.0.clients().clone();
+    for command in SavedRun::parse(text).iter().flat_map(|run| &run.open.waiting) {
+        record.add_unsent(&command.statement, command.entered_at);
+    }
+    let end = record.until();
+    if from.is_some_and(|from| from > end) {
+        return Err(format!("{}, before --from", Refusal::EndsEarlier(end)));
+    }
+    let range =
+        from.or(to).map(|_| TimeRange { from: from.unwrap_or_default(), to: to.unwrap_or(end).min(end) });
+    let chart = Chart::draw(&record, &Options::for_file(range), &Paint::print());
+    Output::new()
+        .line(svg::titled_document(&chart.drawing, &chart::words::write_headline(&record, &chart.summary)));
+    Ok(())
+}
+
 /// Reads a time as the script language does.
 fn parse_time(text: &str) -> Result<Time, String> {
     match script::parse_line(&format!("at {text}")) {
@@ -117,12 +144,28 @@ fn parse_time(text: &str) -> Result<Time, String> {
     }
 }
 
-/// Reads the script and keeps only the chosen case.
-fn read_case(arguments: &Export, name: &str) -> Result<Script, String> {
+/// Returns the file's text, and its script with only the chosen case.
+fn read_case(arguments: &Export, name: &str) -> Result<(String, Script), String> {
     let text =
         file::read_script(&arguments.file, MAX_SCRIPT_BYTES).map_err(|why| format!("{name}: {why}"))?;
     let script = Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
-    file::choose_case(script, arguments.case.as_deref()).map_err(|why| format!("{name}: {why}"))
+    let script =
+        file::choose_case(script, arguments.case.as_deref()).map_err(|why| format!("{name}: {why}"))?;
+    Ok((text, script))
+}
+
+/// Collects the figures of a run.
+#[derive(Default)]
+struct Counter(Figures);
+
+impl Observer for Counter {
+    fn event(&mut self, event: &Event, watched: &CheckedCluster) {
+        self.0.record_event(event, watched);
+    }
+
+    fn ended(&mut self, _name: Option<&str>, watched: &CheckedCluster) {
+        self.0 = self.0.up_to(watched.cluster.now);
+    }
 }
 
 /// Prints each event in the chosen format.

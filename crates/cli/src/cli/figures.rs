@@ -2,9 +2,9 @@
 
 use csv::{QuoteStyle, WriterBuilder};
 
-use crate::figures::{CSV_HEADER, Figures, rows};
+use crate::check::CheckedCluster;
+use crate::figures::{CLUSTER_COLUMNS, Figures, csv_header, rows};
 use crate::raft::Time;
-use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 
 /// The statistics of each run so far, with the names of its file and case.
@@ -20,9 +20,9 @@ impl Table {
     }
 
     /// Adds an event to the current run.
-    pub fn record_event(&mut self, event: &Event, cluster: &Cluster) {
+    pub fn record_event(&mut self, event: &Event, checked: &CheckedCluster) {
         if let Some((_, _, figures)) = self.runs.last_mut() {
-            figures.record_event(event, cluster);
+            figures.record_event(event, checked);
         }
     }
 
@@ -35,7 +35,7 @@ impl Table {
 
     /// Returns the table as a CSV file.
     pub fn to_csv(&self) -> Vec<u8> {
-        let mut bytes = format!("{}\n", heading()).into_bytes();
+        let mut bytes = format!("file,case,{}\n", csv_header()).into_bytes();
         for (file, case, figures) in &self.runs {
             let names = [file, case]
                 .map(|name| if needs_apostrophe(name) { format!("'{name}") } else { name.clone() });
@@ -53,9 +53,9 @@ impl Table {
     }
 }
 
-/// Returns the table's first line, without its end.
-pub fn heading() -> String {
-    format!("file,case,{CSV_HEADER}")
+/// Returns how the table begins, also that of an earlier release, which has fewer columns.
+pub fn beginning() -> String {
+    format!("file,case,{CLUSTER_COLUMNS}")
 }
 
 /// Returns whether a spreadsheet would take a name for a formula, a number or a date, unless an apostrophe precedes it.

@@ -90,11 +90,7 @@ impl Outputs {
                 format!("{{\"{}\":", history::MARK),
                 "earlier history",
             )?,
-            figures: claim(
-                arguments.figures.as_deref(),
-                figures::heading() + "\n",
-                "earlier table of figures",
-            )?,
+            figures: claim(arguments.figures.as_deref(), figures::beginning(), "earlier table of figures")?,
         })
     }
 
@@ -185,7 +181,7 @@ impl Observer for Reporter<'_> {
 
     fn event(&mut self, event: &Event, watched: &CheckedCluster) {
         if let Some(table) = &mut self.table {
-            table.record_event(event, &watched.cluster);
+            table.record_event(event, watched);
         }
         if watched.cluster.given.is_some() && event.user_statement().is_some() {
             self.acts.push(event.clone());

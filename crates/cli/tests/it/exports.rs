@@ -13,6 +13,18 @@ fn export_as(form: &str, run: &str) -> String {
 }
 
 #[test]
+fn the_chart_counts_the_wait_in_the_page() {
+    let run = "cluster 3\nat 0ms/0 timeout S1\nat 11s/0 SET k v @S1 # typed waited=10s\nat 12s\n";
+    let export = |range: &[&str]| {
+        let output = raftarium(&[&["export", "--as", "chart"], range, &["-"]].concat(), run);
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
+    };
+    assert!(export(&[]).contains("<title>No write got through for 10"), "{}", export(&[]));
+    assert!(export(&["--from", "2s", "--to", "5s"]).contains("From 2 s to 5 s: 0 answered"));
+    assert!(export(&["--from", "20s"]).contains("the run ends at 12.000 s, before --from"));
+}
+
+#[test]
 fn a_run_exports_in_each_format() {
     let (events, log, trace) = (export_as("jsonl", RUN), export_as("shiviz", RUN), export_as("tla", RUN));
     assert!(events.lines().count() > 50 && events.lines().all(|line| line.starts_with("{\"")));

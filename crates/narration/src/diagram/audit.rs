@@ -163,7 +163,7 @@ impl<'a> Change<'a> {
                     if client == id && command == claimed)
             }),
             RunClaim::StopsWaiting(id) => self.event.arrival().is_none() && details.any(|detail| matches!(detail, EventDetail::Closed { client, outcome: Outcome::Unknown, .. } if client == id)),
-RunClaim::Closed { client: id, asked: server, outcome: claimed } => details.any(|detail| {
+RunClaim::Closed { client: id, asked: server, outcome: claimed, .. } => details.any(|detail| {
                 matches!(detail, EventDetail::Closed { client, asked, outcome, .. }
                     if client == id && asked == server && outcome == claimed)
             }),

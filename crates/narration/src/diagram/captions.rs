@@ -6,13 +6,14 @@ use super::old_logs::{OldLogs, name_entry};
 use super::step::Step;
 use super::style::{Level, Style};
 use crate::check::invariants::Violation;
-use crate::facts::{Reply, is_removed, is_repeat, log_of};
+use crate::facts::{Freshness, Reply, is_removed, is_repeat, log_of};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note, Refusal};
 use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Time};
+use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::packet::{Answer, Body, Packet, Pattern};
@@ -136,6 +137,7 @@ impl Writer<'_> {
             }
             Claim::Leadership(_, SendsHeartbeats | Redirects { .. }) => false,
             Claim::Log(_, Commits { name, .. }) => name.is_some(),
+            Claim::Run(RunClaim::Closed { freshness: Freshness::Old | Freshness::MaybeOld, .. }) => true,
             Claim::Log(_, Stores { .. } | Refuses { .. } | BacksUp { .. })
             | Claim::Run(RunClaim::Closed { .. } | RunClaim::StopsWaiting(_)) => !self.style.is_outline(),
             Claim::Run(_) | Claim::Machine(..) | Claim::Leadership(..) | Claim::Log(..) => true,
@@ -212,18 +214,31 @@ impl Writer<'_> {
                 let Answer::NotLeader(leader) = reply.answer else { return None };
                 Claim::Leadership(id, LeadershipClaim::Redirects { leader })
             }
-            EventDetail::Invoked { client, command, .. } if step.calls.contains(&(*client, true)) => {
-                Claim::Run(RunClaim::Invoked { client: *client, command: command.clone() })
-            }
-            EventDetail::Closed { client, sequence, asked, outcome }
-                if step.calls.contains(&(*client, false)) =>
-            {
+            EventDetail::Invoked { client, sequence, command } if step.calls.contains(&(*client, true)) => {
                 let call = self.cluster.clients.get(client).and_then(|it| it.call(*sequence));
-                Claim::Run(match call.map(Reply::of) {
-                    Some(Reply::TimedOut(_)) => RunClaim::StopsWaiting(*client),
-                    Some(_) | None => {
-                        RunClaim::Closed { client: *client, asked: *asked, outcome: outcome.clone() }
+                let is_local = call.is_some_and(Call::is_local_read);
+                Claim::Run(RunClaim::Invoked { client: *client, command: command.clone(), is_local })
+            }
+            EventDetail::Closed { client, sequence, asked, outcome } => {
+                let call = self.cluster.clients.get(client).and_then(|it| it.call(*sequence));
+                let reply = call.map(Reply::of);
+                let freshness = if let Some(Reply::Answered(_, freshness)) = reply {
+                    freshness
+                } else {
+                    Freshness::Current
+                };
+                Claim::Run(match reply {
+                    // Of a load's answers, only the old ones are named.
+                    _ if !step.calls.contains(&(*client, false)) && freshness != Freshness::Old => {
+                        return None;
                     }
+                    Some(Reply::TimedOut(_)) => RunClaim::StopsWaiting(*client),
+                    Some(_) | None => RunClaim::Closed {
+                        client: *client,
+                        asked: *asked,
+                        outcome: outcome.clone(),
+                        freshness,
+                    },
                 })
             }
             _ => return None,

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::figure::{Cuts, TOP_ROW, Tone};
 use super::style::Style;
 use crate::check::{Finding, Invariant};
+use crate::facts::Freshness;
 use crate::raft::note::{Denial, Refusal, SteppedDown};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::Outcome;
@@ -45,11 +46,14 @@ pub(super) enum RunClaim {
     Invoked {
         client: ClientId,
         command: Command,
+        /// Whether it is a read that its server answers without asking the others.
+        is_local: bool,
     },
     Closed {
         client: ClientId,
         asked: ServerId,
         outcome: Outcome,
+        freshness: Freshness,
     },
     StopsWaiting(ClientId),
 }
@@ -182,7 +186,7 @@ impl Claim {
         }
     }
 
-    /// Returns whether the claim reports a vote, a count of votes or a commit.
+    /// Returns whether the claim reports a vote, a count of votes, a commit or an old value.
     pub fn is_verdict(&self) -> bool {
         use LeadershipClaim::{DeniesVote, DeniesVoteAsLeader, GrantsVote, LacksVotes};
         matches!(
@@ -193,7 +197,7 @@ impl Claim {
             ) | Claim::Log(
                 _,
                 LogClaim::Commits { .. } | LogClaim::CommitsRepeat { .. } | LogClaim::CannotCommit { .. }
-            )
+            ) | Claim::Run(RunClaim::Closed { freshness: Freshness::Old | Freshness::MaybeOld, .. })
         )
     }
 
@@ -226,24 +230,35 @@ impl RunClaim {
             }
             Self::Healed => one_line(Tone::Strong, phrase!("diagram.healed")),
             Self::Cut(cuts) => one_line(Tone::Strong, cuts.describe()),
-            Self::Invoked { client, command } => one_line(
-                Tone::Strong,
-                format!("{client}: {}", name_request(command, MAX_LETTERS - "c1: ".len())),
-            ),
+            Self::Invoked { client, command, is_local } => {
+                let mode = if *is_local {
+                    phrase!("diagram.local", client = *client).to_string()
+                } else {
+                    client.to_string()
+                };
+                one_line(
+                    Tone::Strong,
+                    format!("{mode}: {}", name_request(command, MAX_LETTERS - "c1: ".len())),
+                )
+            }
             Self::StopsWaiting(client) => {
                 one_line(Tone::Plain, format!("{client}: {}", phrase!("call.timed_out")))
             }
-            Self::Closed { client, asked, outcome } => {
+            Self::Closed { client, asked, outcome, freshness } => {
                 let result = match outcome {
                     Outcome::Answered(response) => shown::response(response),
                     Outcome::NotLeader => phrase!("tag.no_leader", s = *asked).to_string(),
                     Outcome::Busy => phrase!("tag.busy").to_string(),
                     Outcome::Unknown => phrase!("diagram.unknown").to_string(),
                 };
-                one_line(
-                    Tone::Plain,
-                    format!("{client}: {}", name_answer(&result, MAX_LETTERS - "c1: ".len())),
-                )
+                let answer = format!("{client}: {}", name_answer(&result, MAX_LETTERS - "c1: ".len()));
+                match freshness {
+                    Freshness::Current => one_line(Tone::Plain, answer),
+                    Freshness::MaybeOld => {
+                        one_line(Tone::Strong, phrase!("diagram.maybe_old", answer = answer))
+                    }
+                    Freshness::Old => one_line(Tone::Alarm, phrase!("diagram.old", answer = answer)),
+                }
             }
         }
     }

@@ -222,7 +222,7 @@ pub struct Line {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Area {
+pub(crate) struct Area {
     pub left: i32,
     pub top: i32,
     pub width: i32,

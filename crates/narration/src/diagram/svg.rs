@@ -8,7 +8,7 @@ mod layers;
 mod legend;
 mod logs;
 mod notes;
-mod shapes;
+pub(crate) mod shapes;
 mod spans;
 
 pub use layers::Layers;
@@ -37,12 +37,17 @@ const LOGS_WIDTH: i32 = 470;
 const MIN_WIDTH: i32 = 860;
 
 /// Wraps a drawing in a complete SVG document.
-pub fn document(Drawing { marks, width, height }: &Drawing) -> String {
+pub fn document(drawing: &Drawing) -> String {
+    titled_document(drawing, phrase!("diagram.title").text())
+}
+
+/// Like [`document`], for another picture than the diagram.
+pub fn titled_document(Drawing { marks, width, height }: &Drawing, title: &str) -> String {
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img">
 <title>{title}</title>
 {marks}</svg>"#,
-        title = escape(phrase!("diagram.title").text()),
+        title = escape(title),
     )
 }
 
@@ -62,7 +67,10 @@ pub(super) fn draw_file(
     let end = (position + POINTER_LENGTH).max(figure.width.max(after_cuts) + MARGIN);
     let layers = Layers { figure, paint, latest: last };
     let room = LogRoom { left: end + 28, width: LOGS_WIDTH };
-    let (logs, logs_width) = Holdings { figure, cluster, paint }.draw_final_logs(room);
+    let holdings = Holdings { figure, cluster, paint };
+    let (logs, logs_width) = holdings.draw_final_logs(room);
+    let (data, data_width) = holdings.draw_final_data(end + logs_width);
+    let (logs, logs_width) = (logs + &data, logs_width + data_width);
     let width = MIN_WIDTH.max(NAMES_WIDTH + end + logs_width + 2 * MARGIN);
     let (legend, legend_height) =
         legend::draw(figure, paint, figure.extent() + 22, width - NAMES_WIDTH - 2 * MARGIN);

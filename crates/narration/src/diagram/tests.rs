@@ -405,3 +405,21 @@ fn a_cut_that_changes_nothing_does_not_let_the_next_cut_replace_an_earlier_event
     let figure = lay_out(&format!("{ELECTED}run 100ms\n{cuts}"));
     assert!(words_on(&figure, "S1").contains(&"snapshot up to entry 1".into()));
 }
+
+#[test]
+fn a_stale_read_is_marked_at_every_level_with_labels_and_in_the_file() {
+    let script = format!(
+        "{ELECTED}SET k old\nrun 200ms\npartition S1\nrun 1s\nSET k new\nrun 2s\nc2: GET k @S1 local\nrun 100ms"
+    );
+    for level in [Level::Steps, Level::Outline, Level::Sketch] {
+        let sheet = open(&play(&script), Style { level, ..Style::default() });
+        assert!(
+            words_on(sheet.figure(), "c2").iter().any(|words| words.ends_with("is an old value")),
+            "{level:?}"
+        );
+    }
+    let file = svg(&script, Request::default()).unwrap();
+    for text in [">c2, local read: GET k<", " is an old value<", ">k = old<", ">k = new<"] {
+        assert!(file.contains(text), "{text}");
+    }
+}

@@ -25,7 +25,7 @@ pub struct Answer {
     pub result: Option<Phrase>,
     /// What follows the result, such as `Saved.`
     pub detail: Option<Phrase>,
-    /// The time from the request to its result; `None` unless the client has got one.
+    /// The time from entering the request to its result; `None` unless the client has got one.
     pub took: Option<Micros>,
 }
 
@@ -84,7 +84,7 @@ impl Answer {
             ChangeState::Preparing | ChangeState::Saving => pending(under_way),
             ChangeState::Undoing => pending(phrase!("result.undoing")),
             ChangeState::Done => Answer {
-                took: Some(request.updated_at - request.asked_at),
+                took: Some(request.updated_at - request.entered_at),
                 ..finished(done, request.obstacle.map(describe_past_obstacle))
             },
             ChangeState::NotDone(why) if matches!(request.goal, ChangeGoal::Members(Change::Add { .. })) => {
@@ -320,5 +320,5 @@ fn of_response(call: &Call, response: &Response) -> Answer {
     };
     let detail =
         describe_peculiarity(call).or_else(|| (!command.reads_only()).then(|| phrase!("result.saved")));
-    Answer { took: call.end.as_ref().map(|end| end.at - call.invoked_at), ..finished(result, detail) }
+    Answer { took: call.took(), ..finished(result, detail) }
 }

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use super::data::{Agreement, Data, Sight};
 use super::writes::{describe_loss, recent_calls};
 use crate::check::{Invariant, Violation};
-use crate::facts::{self, Freshness, Repeat, Reply, find_rival_commits, lost_entries};
+use crate::facts::{self, Freshness, Reply, find_rival_commits, lost_entries};
 use crate::raft::log::Payload;
 use crate::raft::server::Server;
 use crate::raft::{Index, Time};
@@ -15,7 +15,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail};
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ReadMode, Statement};
-use crate::store::{Command, decode_command};
+use crate::store::decode_command;
 use crate::why::{Explanation, RootCause, explain_main_problem};
 use crate::words::join_sentences;
 use crate::words::language::current::has_paper_words;
@@ -129,8 +129,7 @@ fn has_wrong_answer(call: &Call) -> bool {
     let operation = &call.operation;
     let is_promised =
         operation.revision.is_none() && (operation.how != ReadMode::Local || call.read_mode == Reads::Local);
-    let is_doubled = matches!(operation.command, Command::Incr { .. })
-        && facts::repeat_of(call) == Some(Repeat::CarriedOut);
+    let is_doubled = facts::is_counted_twice(call);
     matches!(Reply::of(call), Reply::Answered(_, freshness) if is_doubled || is_promised && freshness == Freshness::Old)
 }
 

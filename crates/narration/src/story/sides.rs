@@ -1,9 +1,10 @@
 //! The sides of a network partition, and which of them can commit.
 
 use super::scene::Scene;
+pub use crate::facts::is_gone;
 use crate::facts::{
-    Activity, Majority, SavedEntries, Turnout, VoterSet, has_left, leadership, list_activities, newest_log,
-    prospects,
+    Activity, Majority, SavedEntries, Turnout, VoterSet, connected_groups, leadership, list_activities,
+    newest_log, prospects,
 };
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
@@ -32,38 +33,10 @@ pub fn sides(cluster: &Cluster) -> Vec<Side> {
     groups.into_iter().filter_map(|servers| judge_side(cluster, servers)).collect()
 }
 
-/// Returns whether a server is off, and removed or being removed. It neither joins two sides nor is one.
-pub fn is_gone(cluster: &Cluster, id: ServerId) -> bool {
-    cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none())
-        && (!words::is_member(cluster, id) || has_left(cluster, id))
-}
-
 /// Returns whether the network is split, and the link between two servers works.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn share_side(cluster: &Cluster, one: ServerId, other: ServerId) -> bool {
     cluster.network.any_cut() && cluster.can_talk(one, other) && connected_groups(cluster).len() > 1
-}
-
-fn connected_groups(cluster: &Cluster) -> Vec<Vec<ServerId>> {
-    let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
-    let mut groups: Vec<Vec<ServerId>> = Vec::new();
-    let (gone, present): (Vec<ServerId>, Vec<ServerId>) =
-        cluster.machines.keys().partition(|id| is_gone(cluster, **id));
-    for id in present {
-        let is_linked =
-            |group: &mut Vec<ServerId>| group.iter().any(|to| !is_cut(id, *to) || !is_cut(*to, id));
-        let mut merged: Vec<ServerId> = groups.extract_if(.., is_linked).flatten().chain([id]).collect();
-        merged.sort();
-        groups.insert(groups.partition_point(|group| group[0] < merged[0]), merged);
-    }
-    for id in gone {
-        let nearest = |group: &&mut Vec<ServerId>| group.iter().map(|other| other.0.abs_diff(id.0)).min();
-        if let Some(group) = groups.iter_mut().min_by_key(nearest) {
-            group.insert(group.partition_point(|other| *other < id), id);
-        }
-    }
-    groups.sort();
-    groups
 }
 
 /// Decides whether a side has a majority. Uses the side's own configuration, because it can't learn of a later one.

@@ -3,6 +3,7 @@
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::model::branches::BranchAction;
+use crate::model::chart::ChartAction;
 use crate::model::compare_runs::{CompareAction, WhatIfAction};
 use crate::model::demo::DemoAction;
 use crate::model::editing::Edit;
@@ -45,6 +46,7 @@ pub enum Action {
     Story(StoryAction),
     Branch(BranchAction),
     History(HistoryAction),
+    Chart(ChartAction),
     /// Sets or clears the selection.
     Select(Option<Selection>),
     Ring(RingAction),
@@ -103,7 +105,7 @@ convert_groups! {
     Demo(DemoAction), Script(ScriptAction), Live(LiveAction), Download(DownloadAction), Open(OpenAction),
     Leave(LeaveAction), Runs(RunsAction), Share(ShareAction), Search(SearchAction), Lecture(LectureAction),
     Marks(MarksAction), Lesson(LessonAction), Puzzle(PuzzleAction), Practice(PracticeAction), Palette(PaletteAction),
-    Page(PageAction),
+    Page(PageAction), Chart(ChartAction),
 }
 
 /// What the visitor asks the cluster to do.

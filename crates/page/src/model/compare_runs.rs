@@ -129,7 +129,7 @@ impl ComparedStop {
 pub enum ComparedView {
     Rings,
     Histories,
-    /// The first difference, and the table of results.
+    /// The clients' charts, the first difference, and the table of results.
     Results,
 }
 

@@ -258,6 +258,7 @@ pub const ACTIONS: &[NamedAction] = &[
     action(Screen, phrase!("message.close_deselect"), &["Escape"], Action::Escape),
     action(Screen, phrase!("message.show_console"), &[], Action::Tool(ToolAction::Open(Tool::Commands))),
     action(Screen, phrase!("message.show_history"), &["v"], Action::Tool(ToolAction::Toggle(Pane::History))),
+    action(Screen, phrase!("message.show_chart"), &[], Action::Tool(ToolAction::Toggle(Pane::Chart))),
     action(Screen, phrase!("message.show_inspector"), &[], Action::Tool(ToolAction::Toggle(Pane::Inspector))),
     action(Screen, phrase!("message.show_legend"), &[], Action::Tool(ToolAction::Toggle(Pane::Legend))),
     action(Screen, phrase!("message.all_scenarios"), &[], Action::Show(Dialog::Scenarios)),

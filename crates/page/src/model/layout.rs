@@ -38,8 +38,17 @@ pub enum Picture {
     /// The same, but that small screen shows only the logs.
     Logs,
     History,
+    /// The clients' chart.
+    Chart,
     /// The table of a log puzzle, or a case of *Be a server*.
     Puzzle,
+}
+
+impl Picture {
+    /// Returns whether it shows the run over time, and so takes the room of the ring, the logs and the data.
+    pub fn is_over_time(self) -> bool {
+        matches!(self, Picture::History | Picture::Chart)
+    }
 }
 
 /// The kind of narration in the guide.

@@ -9,6 +9,8 @@ pub enum Pane {
     Console,
     /// The run as a diagram, in the ring's place.
     History,
+    /// The clients' chart, in the ring's place.
+    Chart,
     /// The details of what is selected.
     Inspector,
     /// The legend of the symbols.
@@ -17,13 +19,13 @@ pub enum Pane {
 
 impl Pane {
     /// All panes, in the order of their buttons.
-    pub const ALL: [Pane; 4] = [Pane::Console, Pane::History, Pane::Inspector, Pane::Legend];
+    pub const ALL: [Pane; 5] = [Pane::Console, Pane::History, Pane::Chart, Pane::Inspector, Pane::Legend];
 
-    /// Returns the tool that this pane opens; `None` for the History.
+    /// Returns the tool that this pane opens; `None` for a picture.
     pub fn tool(self) -> Option<Tool> {
         match self {
             Pane::Console => Some(Tool::Commands),
-            Pane::History => None,
+            Pane::History | Pane::Chart => None,
             Pane::Inspector => Some(Tool::Inside),
             Pane::Legend => Some(Tool::Legend),
         }
@@ -34,6 +36,7 @@ impl Pane {
         match self {
             Pane::Console => "console",
             Pane::History => "history",
+            Pane::Chart => "chart",
             Pane::Inspector => "inspector",
             Pane::Legend => "legend",
         }
@@ -60,9 +63,23 @@ impl Panes {
         self.0[pane as usize]
     }
 
-    /// Adds or removes a pane.
+    /// Adds or removes a pane. A picture takes the place of the other picture.
     pub fn set(&mut self, pane: Pane, is_open: bool) {
+        if is_open && pane.tool().is_none() {
+            self.set_picture(None);
+        }
         self.0[pane as usize] = is_open;
+    }
+
+    /// Returns the picture that takes the ring's place; `None` if the ring is shown.
+    pub fn picture(self) -> Option<Pane> {
+        self.iter().find(|pane| pane.tool().is_none())
+    }
+
+    pub fn set_picture(&mut self, picture: Option<Pane>) {
+        for pane in [Pane::History, Pane::Chart] {
+            self.0[pane as usize] = picture == Some(pane);
+        }
     }
 
     /// Returns the panes in the order of their buttons.

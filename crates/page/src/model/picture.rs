@@ -6,11 +6,11 @@ pub enum View {
     /// Servers, links and messages.
     Ring,
     Logs,
+    /// The History of the chosen range, or else of the part that is in sight.
     History,
-    /// One of the charts.
-    Figure(&'static str),
-    /// All charts.
-    Figures,
+    WholeHistory,
+    /// The clients' chart of the chosen range.
+    Chart,
     /// The ring beside the logs and the data.
     Stage,
 }
@@ -21,6 +21,8 @@ pub enum Format {
     Svg,
     /// Rendered at twice the size on the screen.
     Png,
+    /// The PNG, on the clipboard instead of in a file.
+    Clipboard,
 }
 
 impl View {
@@ -31,8 +33,8 @@ impl View {
             View::Ring => "ring",
             View::Logs => "logs",
             View::History => "history",
-            View::Figures => "figures",
-            View::Figure(name) => name,
+            View::WholeHistory => "whole-history",
+            View::Chart => "clients",
         }
     }
 }

@@ -83,6 +83,8 @@ impl Queue {
     }
 
     pub fn push(&mut self, statement: Statement, line: CommandLine, entered_at: Time) {
+        // A command from a saved run keeps its number, so that later commands get higher ones.
+        self.next_id = self.next_id.max(line.turn.map_or(0, |turn| turn.number as usize));
         Rc::make_mut(&mut self.commands).push_back(Waiting {
             id: self.next_id,
             statement,

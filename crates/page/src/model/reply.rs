@@ -59,7 +59,9 @@ pub enum Reply {
     Copied(bool),
     /// The release that recorded the run can open it at this URL.
     ReleaseFound(String),
-    /// Why a picture couldn't be saved.
+    /// The picture with this name is on the clipboard.
+    PictureCopied(String),
+    /// Why a picture couldn't be saved or copied.
     PictureFailed(String),
     /// Why the browser couldn't open a window or start a download.
     Failed(String),

@@ -3,6 +3,7 @@
 use crate::base::selection::Selection;
 use crate::model::branches::{Branches, StepScope};
 use crate::model::caption::CaptionState;
+use crate::model::chart::ChartState;
 use crate::model::compare_runs::RunComparison;
 use crate::model::console::issued::Listing;
 use crate::model::console::line::{LineContent, Position, Unrecorded};
@@ -84,6 +85,7 @@ pub struct Run {
     pub read_comparison: Rc<Comparison>,
     /// What the History shows.
     pub viewport: Viewport,
+    pub chart: ChartState,
     /// The run's branches and the undo stack.
     pub branches: Branches,
     /// Whether the message that is being applied has its undo step yet.
@@ -156,6 +158,7 @@ impl Run {
             operation_log: operation_log::SharedOperationLog::default(),
             read_comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
             viewport: Viewport::default(),
+            chart: ChartState::default(),
             branches: Branches::default(),
             run_comparison: None,
             comparison_error: String::new(),
@@ -270,13 +273,17 @@ impl Run {
 
     /// Adds a line to the transcript.
     pub fn print(&mut self, line: LineContent) {
-        let position = Position::of(&self.player, self.now);
+        let position = self.position_in_output();
         self.output_mut().print(position, line);
+    }
+
+    fn position_in_output(&self) -> Position {
+        Position { next_waiting: self.stage.queue.next_id(), ..Position::of(&self.player, self.now) }
     }
 
     /// Returns the place below all lines of the transcript.
     pub(crate) fn find_end_of_output(&self) -> Slot {
-        self.output.find_end(Position::of(&self.player, self.now))
+        self.output.find_end(self.position_in_output())
     }
 
     /// Adds a command to the transcript that has left no statement in the recording.

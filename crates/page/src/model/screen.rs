@@ -59,6 +59,8 @@ pub struct Screen {
     pub expanded_menu: Option<Selection>,
     /// The view that the open lesson chose last; `None` outside lessons.
     pub lesson_view: Option<View>,
+    /// Whether the open story names the clients' chart as the subject of its present stop.
+    pub is_chart_subject: bool,
 }
 
 /// A language of the site.

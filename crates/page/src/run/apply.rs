@@ -9,6 +9,7 @@ use crate::model::last_statement::last_event_id;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::recording::CommandLine;
+use crate::recording::Turn;
 use crate::run::{branches, notes};
 use crate::sim::event::EventId;
 use crate::sim::real::RealEvent;
@@ -57,7 +58,7 @@ pub(crate) fn simulate(
     let before = last_event_id(&run.player);
     let done = match statement {
         Statement::Note(text) => notes::insert(run, text),
-        _ => run.player.act(statement.clone()),
+        _ => run.player.act_as(statement.clone(), line.clone()),
     };
     cx.screen.notice = None;
     if let Err(why) = done {
@@ -100,7 +101,13 @@ pub(crate) fn enqueue(
         cx.screen.notice = None;
         departure.fork(run, role, cx, statement)
     });
-    run.stage.queue.push(statement.clone(), line, run.now);
+    let recording = run.player.recording();
+    let simultaneous = recording.count_before(run.now)..run.player.executed_statement_count();
+    let after = simultaneous
+        .filter(|position| !matches!(recording.acts[*position].statement, Statement::Note(_)))
+        .count();
+    let turn = Some(Turn { after: after as u32, number: run.stage.queue.next_id() as u32 });
+    run.stage.queue.push(statement.clone(), CommandLine { turn, ..line }, run.now);
     branches::record_playhead(run);
     fork
 }

@@ -12,7 +12,9 @@ use crate::compare;
 use crate::model::activity::Role;
 use crate::model::compare_runs::{CompareAction, ComparedStop, ComparedView, OtherRun, RunComparison};
 use crate::model::context::Context;
+use crate::model::layout::Picture;
 use crate::model::page::RunPage;
+use crate::model::queue::Queue;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
@@ -147,15 +149,26 @@ struct ComparedRun {
     recording: Recording,
     /// The latest moment that the run has reached.
     latest: Time,
+    queue: Queue,
 }
 
 fn find_branch(run: &Run, id: u32) -> Option<ComparedRun> {
     if id == run.branches.open {
         let recording = run.player.recording().clone();
-        return Some(ComparedRun { name: run.branches.name().into(), recording, latest: run.latest });
+        return Some(ComparedRun {
+            name: run.branches.name().into(),
+            recording,
+            latest: run.latest,
+            queue: run.stage.queue.clone(),
+        });
     }
     let branch = run.branches.get(id)?;
-    Some(ComparedRun { name: branch.name.clone(), recording: (*branch.run).clone(), latest: branch.latest })
+    Some(ComparedRun {
+        name: branch.name.clone(),
+        recording: (*branch.run).clone(),
+        latest: branch.latest,
+        queue: branch.queue.clone(),
+    })
 }
 
 /// Returns the runs to compare; `None` if a branch doesn't exist.
@@ -171,6 +184,7 @@ fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, St
                 name: title.to_string(),
                 recording,
                 latest: run.latest,
+                queue: run.stage.queue.clone(),
             };
             Ok(Some([titled(own_title, own.clone()), titled(title, changed)]))
         }
@@ -180,15 +194,21 @@ fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, St
 /// Compares the open run with another, and goes to their first difference. Returns `None` if there is no such branch.
 fn compare(page: &RunPage, other: OtherRun) -> Result<Option<RunComparison>, String> {
     let Some([own, second]) = find_runs(page.run, &other)? else { return Ok(None) };
-    let ComparedRun { name: own_name, recording: own, latest: own_latest } = own;
-    let ComparedRun { name, recording: run, latest } = second;
+    let ComparedRun { name: own_name, recording: own, latest: own_latest, queue: own_queue } = own;
+    let ComparedRun { name, recording: run, latest, queue } = second;
     let last_statement = own.acts.iter().chain(run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
     let until = match own.is_real() {
         true => own_latest.min(latest),
         false => own_latest.max(latest).max(last_statement + MIN_AFTERMATH),
     };
-    let comparison = compare::recordings((&own, until), (&run, until), MAX_COMPARED_EVENTS)
+    let mut comparison = compare::recordings((&own, until), (&run, until), MAX_COMPARED_EVENTS)
         .map_err(|why| why.to_string())?;
+    for (counts, queue) in comparison.counts.iter_mut().zip([own_queue, queue]) {
+        // A comparison sends no waiting command. It counts one only where the page couldn't have sent it either.
+        for record in counts.clients.iter_mut().filter(|record| record.is_down()) {
+            queue.commands().for_each(|waiting| record.add_unsent(&waiting.statement, waiting.entered_at));
+        }
+    }
     let modified = [&own, &run].map(broken_rules_label);
     let mut players = [page.run.player.clone(), page.run.player.clone()];
     for (player, run) in players.iter_mut().zip([own, run]) {
@@ -205,7 +225,11 @@ fn compare(page: &RunPage, other: OtherRun) -> Result<Option<RunComparison>, Str
         until,
         at,
         comparison,
-        view: if page.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
+        view: match page.layout().picture {
+            Picture::History => ComparedView::Histories,
+            Picture::Chart => ComparedView::Results,
+            Picture::Ring | Picture::Logs | Picture::Puzzle => ComparedView::Rings,
+        },
         stop: ComparedStop::Beginning,
         searches: None,
         leg: None,

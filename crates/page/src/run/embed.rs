@@ -1,6 +1,7 @@
 //! URLs and HTML for embedding the page in another page.
 
 use crate::lesson::html::escape_attribute;
+use crate::model::panes::Pane;
 use crate::raft::ServerId;
 use crate::recording::link::{Link, MARK};
 
@@ -9,7 +10,6 @@ pub const SIZES: [(u32, u32); 3] = [(480, 360), (640, 480), (960, 540)];
 
 /// The query parameter that selects the embedded layout.
 const EMBED: &str = "embed";
-const HISTORY_VIEW: &str = "view=history";
 
 /// Returns whether a URL's query contains `embed`.
 pub fn is_requested(query: &str) -> bool {
@@ -27,9 +27,10 @@ pub fn requests_paper_words(query: &str) -> Option<bool> {
     query.split(['?', '&']).find_map(|pair| pair.strip_prefix("words=")).map(|words| words == "paper")
 }
 
-/// Returns whether a URL's query asks for the History in the ring's place.
-pub fn requests_history(query: &str) -> bool {
-    query.split(['?', '&']).any(|pair| pair == HISTORY_VIEW)
+/// Returns the picture that a URL's query asks for in the ring's place, if any.
+pub fn requested_picture(query: &str) -> Option<Pane> {
+    let name = query.split(['?', '&']).find_map(|pair| pair.strip_prefix("view="))?;
+    [Pane::History, Pane::Chart].into_iter().find(|pane| pane.id() == name)
 }
 
 /// Returns the server whose close-up a URL's query asks for.
@@ -44,9 +45,10 @@ pub fn with_close_up(url: &str, server: &str) -> String {
 }
 
 /// Returns the URL to share: `address` without its fragment and its query. A new query asks for the paper's words if
-/// `has_paper_words` is set, and for the History if `has_history` is set.
-pub fn shared_url(address: &str, has_paper_words: bool, has_history: bool) -> String {
-    let pairs = [has_paper_words.then_some("words=paper"), has_history.then_some(HISTORY_VIEW)];
+/// `has_paper_words` is set, and for `picture` if there is one.
+pub fn shared_url(address: &str, has_paper_words: bool, picture: Option<Pane>) -> String {
+    let pairs =
+        [has_paper_words.then(|| "words=paper".into()), picture.map(|pane| format!("view={}", pane.id()))];
     let query = pairs.into_iter().flatten().collect::<Vec<_>>().join("&");
     format!("{}{}{query}", base_url(address), if query.is_empty() { "" } else { "?" })
 }
@@ -60,7 +62,7 @@ pub fn element_snippet(page: &str, fragment: &str) -> String {
     };
     let words = if requests_paper_words(page) == Some(true) { " words=\"paper\"" } else { "" };
     let inside = requested_close_up(page).map(|id| format!(" inside=\"{id}\"")).unwrap_or_default();
-    let view = if requests_history(page) { " view=\"history\"" } else { "" };
+    let view = requested_picture(page).map(|pane| format!(" view=\"{}\"", pane.id())).unwrap_or_default();
     format!(
         "<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}{words}{view}{inside}></raft-cluster>"
     )
@@ -108,7 +110,7 @@ mod tests {
 
     #[test]
     fn the_papers_words_travel_with_a_link_and_an_element() {
-        let shared = shared_url("https://example.org/raft/?lang=es#run=AQ", true, false);
+        let shared = shared_url("https://example.org/raft/?lang=es#run=AQ", true, None);
         assert_eq!(shared, "https://example.org/raft/?words=paper");
         assert!(element_snippet(&shared, "#scenario=crash").contains(r#"scenario="crash" words="paper">"#));
         let asked = ["?embed&words=paper", "?words=everyday", "?keywords=paper"].map(requests_paper_words);
@@ -117,11 +119,12 @@ mod tests {
 
     #[test]
     fn the_history_travels_with_a_link_and_an_element() {
-        let shared = shared_url("https://example.org/?lang=es#run=AQ", true, true);
+        let shared = shared_url("https://example.org/?lang=es#run=AQ", true, Some(Pane::History));
         assert_eq!(shared, "https://example.org/?words=paper&view=history");
         assert!(element_snippet(&shared, "#scenario=crash").contains(r#" words="paper" view="history">"#));
         assert!(snippet(&shared, "", SIZES[0]).contains("?words=paper&amp;view=history&amp;embed"));
-        assert_eq!(["?embed&view=history", "?preview=history"].map(requests_history), [true, false]);
+        let pictures = ["?embed&view=history", "?view=chart", "?preview=history"].map(requested_picture);
+        assert_eq!(pictures, [Some(Pane::History), Some(Pane::Chart), None]);
     }
 
     #[test]

@@ -6,6 +6,7 @@ use crate::base::direction::Direction;
 use crate::first_screen::stage::controls;
 use crate::model::action::{Action, HistoryAction, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Move;
+use crate::model::chart::ChartAction;
 use crate::model::context::Context;
 use crate::model::inside::InsideAction;
 use crate::model::lesson::LessonAction;
@@ -108,7 +109,8 @@ enum TimeUse {
 impl TimeUse {
     fn of(action: &Action) -> TimeUse {
         match action {
-            Action::Seek(SeekAction::Start | SeekAction::Latest | SeekAction::ToTime(_)) => TimeUse::Jumps,
+            Action::Seek(SeekAction::Start | SeekAction::Latest | SeekAction::ToTime(_))
+            | Action::Chart(ChartAction::Pick(_)) => TimeUse::Jumps,
             Action::Seek(_)
             | Action::Inside(InsideAction::Step(_) | InsideAction::Follow(_) | InsideAction::Visit(..)) => {
                 TimeUse::GoesToEvent

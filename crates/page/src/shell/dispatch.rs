@@ -34,6 +34,7 @@ use crate::shell::{
     self, article, exercises, missing_rule, next, saving, scenarios, search, settings, sharing, typing,
 };
 use crate::time::{inside, scrubbing};
+use crate::tools::chart;
 use crate::tools::console::{editing, script_runner};
 use crate::tools::find::palette::{self, ChosenAction};
 use crate::tools::find::selection::{select, select_next, select_nth};
@@ -78,6 +79,7 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
             model.with_run(|run, _, _| scrubbing::center_on(run, part))
         }
         Action::History(HistoryAction::Whole) => model.with_run(|run, _, _| scrubbing::toggle_whole_run(run)),
+        Action::Chart(action) => model.with_run(|run, role, cx| chart::update(run, role, cx, action)),
         Action::Select(Some(Selection::Server(id))) if answers_with_server(model, id) => {}
         Action::Select(selection) => model.with_run(|run, _, cx| select(run, cx, selection)),
         Action::Ring(action) => model.with_run(|run, _, cx| update_ring(run, cx, action)),
@@ -315,11 +317,12 @@ fn update_palette(model: &mut Model, action: PaletteAction) {
 
 /// Returns the download of the figures as CSV. The file name shows whether rules are switched off.
 fn export_figures(run: &Run) -> Effect {
-    let figures = run.frame.figures.up_to(run.now);
+    let mut figures = run.frame.figures.up_to(run.now);
+    run.stage.queue.commands().for_each(|waiting| figures.add_unsent(&waiting.statement, waiting.entered_at));
     let rows = figures::rows(&figures).map(|row| row + "\n");
     let modified = if run.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
     let name = format!("{}{modified} figures.csv", run.name);
-    let text = format!("{}\n{}", figures::CSV_HEADER, rows.collect::<String>());
+    let text = format!("{}\n{}", figures::csv_header(), rows.collect::<String>());
     Effect::Download { name, text }
 }
 

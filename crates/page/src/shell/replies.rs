@@ -78,6 +78,7 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::ReleaseFound(address) => {
             model.with_run(|run, _, cx| origins::add_release_button(run, &mut cx.screen.notice, address))
         }
+        Reply::PictureCopied(name) => screen::report_copied_picture(&mut model.place.screen, &name),
         Reply::PictureFailed(why) => {
             model.with_run(|run, _, cx| screen::report_unsaved_picture(run, cx.screen, &why))
         }

@@ -18,6 +18,7 @@ use crate::shell::runs::opening;
 use crate::shell::visit::address;
 use crate::shell::visit::reload::{self, TabMemory};
 use crate::time::{inside, origins};
+use crate::tools::chart;
 use crate::tools::history;
 
 impl Model {
@@ -49,8 +50,8 @@ impl Model {
                 address::open_first(&mut model, &input.fragment, input.returns);
             }
             memory.into_iter().for_each(|memory| reload::restore_first_version(&mut model, memory));
-            if input.panes.has(Pane::History) {
-                model.show_requested_history();
+            if let Some(picture) = input.panes.picture() {
+                model.show_requested_picture(picture);
             }
         }
         if !model.surface.is_embedded && (memory.is_some() || !model.visitor.saved_runs.all.is_empty()) {
@@ -60,15 +61,16 @@ impl Model {
         model.with_run(|run, role, cx| {
             input.close_up.into_iter().for_each(|server| inside::open(run, cx.screen, server));
             origins::warn(run, &mut cx.screen.notice, cx.effects);
+            chart::sync(run, role, cx, None);
             history::sync(run, role, cx, None);
             inside::sync(run, role, cx, None);
         });
         model
     }
 
-    fn show_requested_history(&mut self) {
-        self.place.screen.open.set(Pane::History, true);
-        // Act as if a lesson had already chosen the ring. The History then stays until the lesson chooses another view.
+    fn show_requested_picture(&mut self, picture: Pane) {
+        self.place.screen.open.set(picture, true);
+        // Act as if a lesson had already chosen the ring. The picture then stays until the lesson chooses another view.
         if self.page().lesson().is_some() {
             self.place.screen.lesson_view = Some(View::Ring);
         }

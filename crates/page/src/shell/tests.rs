@@ -5,6 +5,7 @@ mod advice;
 mod article;
 pub(crate) mod assignment;
 pub(crate) mod branches;
+mod chart;
 mod clicker;
 mod commands;
 mod comparison;

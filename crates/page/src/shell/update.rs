@@ -17,6 +17,7 @@ use crate::model::action::Action;
 use crate::model::activity::Role;
 use crate::model::branches::StepScope;
 use crate::model::caption::CaptionText;
+use crate::model::chart::ChartScene;
 use crate::model::context::Context;
 use crate::model::course::Course;
 use crate::model::event_list::EventList;
@@ -42,7 +43,7 @@ use crate::time::{inside, origins};
 use crate::tools::console::script_runner;
 use crate::tools::find::event_list;
 use crate::tools::find::selection::resume_after_message;
-use crate::tools::{history, screen};
+use crate::tools::{chart, history, screen};
 use crate::{commands, facts};
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -209,6 +210,7 @@ struct RenderKey {
     /// The event of the close-up, which may change some time after that event.
     decision: Option<EventId>,
     comparison: Option<u32>,
+    chart: Option<Rc<ChartScene>>,
 }
 
 impl RenderKey {
@@ -233,6 +235,7 @@ impl RenderKey {
             course: page.visitor.course.clone(),
             event_list: page.run.event_list.clone(),
             comparison: page.run.run_comparison.as_ref().map(|it| it.revision),
+            chart: page.run.chart.scene.clone(),
             decision: page.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
@@ -247,6 +250,7 @@ impl PartialEq for RenderKey {
             && self.banner == other.banner
             && self.decision == other.decision
             && self.comparison == other.comparison
+            && self.chart.as_ref().map(Rc::as_ptr) == other.chart.as_ref().map(Rc::as_ptr)
             && self.lesson.as_ref().map(Rc::as_ptr) == other.lesson.as_ref().map(Rc::as_ptr)
             && Rc::ptr_eq(&self.course, &other.course)
             && Rc::ptr_eq(&self.event_list, &other.event_list)
@@ -299,6 +303,7 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
     if !(is_dragged || is_real_time) || Rc::ptr_eq(&run.throttled_frame.frame, &run.frame) {
         run.throttled_frame.told = run.caption.told.clone();
     }
+    chart::sync(run, role, cx, wall);
     history::sync(run, role, cx, wall);
     inside::sync(run, role, cx, wall);
     if Rc::ptr_eq(&run.throttled_frame.frame, &run.frame) {

@@ -107,6 +107,9 @@ pub struct ViewBookmark {
     pub edited_logs: Option<String>,
     pub guesses_first: bool,
     pub has_history: bool,
+    pub has_chart: bool,
+    /// The range that was chosen in the clients' chart; `None` for the whole run.
+    pub range: Option<(crate::raft::Time, crate::raft::Time)>,
     pub prefers_logs: bool,
     /// The index of the speed.
     pub speed: usize,

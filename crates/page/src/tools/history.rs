@@ -3,6 +3,7 @@
 use crate::activities::lesson;
 use crate::diagram::svg::Paint;
 use crate::diagram::{self, Level};
+use crate::figures::clients::TimeRange;
 use crate::lesson::view::View;
 use crate::model::activity::Role;
 use crate::model::context::Context;
@@ -15,11 +16,15 @@ use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::room::{Needs, Room};
 use crate::model::time::viewport::{Present, Viewport};
+use crate::raft::Time;
+use crate::recording::Player;
 use crate::sim::event::EventId;
 use crate::time::inside;
+use crate::tools::chart;
 use crate::tools::picture::Drawing;
 use crate::words::format_rounded_time;
 use crate::words::language::phrase;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// The zoom levels to try, in order, for a picture of the whole run. Each comes with the maximum width of the picture
@@ -79,7 +84,7 @@ fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState
             (Some(View::Inside(_)), _) => screen.close_if_open(Tool::Inside),
             (None | Some(View::Ring | View::History), _) => {}
         }
-        screen.open.set(Pane::History, view == Some(View::History));
+        screen.open.set_picture((view == Some(View::History)).then_some(Pane::History));
     }
 }
 
@@ -114,8 +119,8 @@ fn update(viewport: &mut Viewport, page: &RunPage, wall: Option<f64>) {
     viewport.update(Room::of(viewport.size(), needs), &present);
 }
 
-/// Draws the History in colours for printing. With `is_whole`, draws the whole run. Otherwise draws the part that is in
-/// sight, or that would be in sight if the History were open.
+/// Draws the History in colours for printing. With `is_whole`, draws the whole run. Otherwise draws the chosen range, or else
+/// the part that is in sight, or that would be in sight if the History were open.
 ///
 /// # Errors
 /// A message for the user if the run is too long for one figure.
@@ -123,14 +128,26 @@ pub fn draw(page: &RunPage, is_whole: bool) -> Result<Drawing, String> {
     let mut viewport = page.run.viewport.clone();
     update(&mut viewport, page, None);
     let visible = viewport.visible_events(&page.run.player).filter(|_| !is_whole);
-    let (events, widths) = match visible {
-        Some([(first, _), (last, _)]) => (first..=last, vec![(viewport.level, i32::MAX)]),
-        None => (EventId(0)..=page.run.player.timeline().last(), WHOLE_RUN_WIDTHS.into()),
+    let range = chart::find_range(page).filter(|_| !is_whole);
+    let (events, widths) = match (range, visible) {
+        (Some(range), _) => (find_events(&page.run.player, range), WHOLE_RUN_WIDTHS.into()),
+        (None, Some([(first, _), (last, _)])) => (first..=last, vec![(viewport.level, i32::MAX)]),
+        (None, None) => (EventId(0)..=page.run.player.timeline().last(), WHOLE_RUN_WIDTHS.into()),
     };
     match diagram::draw_events(&page.run.player, events, &widths, page.has_paper_words(), &Paint::print()) {
-        Ok(diagram::Drawing { marks, width, height }) => {
-            Ok(Drawing { marks, width: width.into(), height: height.into() })
-        }
+        Ok(drawing) => Ok(drawing.into()),
+        Err(_) if range.is_some() => Err(phrase!("picture.range_too_long").to_string()),
         Err(_) => Err(phrase!("diagram.too_long", time = format_rounded_time(page.run.latest)).to_string()),
     }
+}
+
+/// Returns the last event before a range, and the last event in it.
+fn find_events(player: &Player, range: TimeRange) -> RangeInclusive<EventId> {
+    let last_before = |at: Time| {
+        let end = player.timeline().until();
+        let next =
+            (at <= end).then(|| player.events_between(at, end, 1).first().map(|event| event.id)).flatten();
+        next.map_or(player.timeline().last(), |next| EventId(next.0 - 1))
+    };
+    last_before(range.from)..=last_before(Time(range.to.0.saturating_add(1)))
 }

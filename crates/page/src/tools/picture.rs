@@ -2,8 +2,6 @@
 
 pub mod animation;
 pub mod cells;
-pub mod chart;
-pub mod charts;
 pub mod logs;
 pub mod palette;
 pub mod portable;
@@ -16,6 +14,7 @@ use crate::model::page::RunPage;
 use crate::model::picture::View;
 use crate::model::practice::Source;
 use crate::model::run::Run;
+use crate::tools::chart;
 use crate::tools::picture::palette::Palette;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -29,6 +28,12 @@ pub struct Drawing {
     pub width: f64,
     /// Its height.
     pub height: f64,
+}
+
+impl From<crate::diagram::Drawing> for Drawing {
+    fn from(crate::diagram::Drawing { marks, width, height }: crate::diagram::Drawing) -> Drawing {
+        Drawing { marks, width: width.into(), height: height.into() }
+    }
 }
 
 /// The text above and below a drawing.
@@ -47,16 +52,9 @@ pub const VIEWS: &[(View, Phrase)] = &[
     (View::Ring, phrase!("message.ring")),
     (View::Logs, phrase!("message.logs")),
     (View::History, phrase!("message.history")),
-    (View::Figures, phrase!("message.all_figures")),
-    (View::Figure("terms"), phrase!("message.terms_elections")),
-    (View::Figure("commit-latency"), phrase!("message.commit_latency")),
-    (View::Figure("messages-per-command"), phrase!("message.messages_per")),
-    (View::Figure("bytes-per-command"), phrase!("message.bytes_per")),
-    (View::Figure("availability"), phrase!("message.availability")),
+    (View::WholeHistory, phrase!("picture.whole_history")),
+    (View::Chart, phrase!("clients_chart.title")),
 ];
-
-/// The diagram of the whole run. [`View::History`] is the part that is in sight.
-pub const WHOLE_HISTORY: View = View::Figure("whole history");
 
 /// The height of the title and of the line below the drawing.
 const HEADER_HEIGHT: f64 = 56.0;
@@ -70,6 +68,33 @@ impl Title {
         let cluster = &run.frame.cluster;
         let text = format!("{} · {} · {}", run.name, clock::seconds(run.now), words::state(cluster));
         Title { text, modified: words::name_rules_off(cluster.rules), link }
+    }
+
+    /// Like `of`, but a picture of a range doesn't name the playhead's moment.
+    pub fn of_view(page: &RunPage, view: View, link: Option<String>) -> Title {
+        let title = Title::of(page.run, link);
+        let is_of_range = view == View::Chart || view == View::History && chart::find_range(page).is_some();
+        if is_of_range {
+            Title { text: format!("{} · {}", page.run.name, name_view(page, view)), ..title }
+        } else {
+            title
+        }
+    }
+}
+
+/// Returns the name of a view's picture, with the chosen range if the picture shows only that.
+pub fn name_view(page: &RunPage, view: View) -> String {
+    let name = VIEWS
+        .iter()
+        .find(|(known, _)| *known == view)
+        .map_or(phrase!("picture.ring_log"), |(_, name)| name.clone());
+    match chart::find_range(page).filter(|_| matches!(view, View::History | View::Chart)) {
+        Some(range) => {
+            let [from, to] = crate::chart::words::format_range(range);
+            phrase!("picture.of_range", name = name, from = from, to = to).to_string()
+        }
+        None if view == View::History => phrase!("picture.visible_history").to_string(),
+        None => name.to_string(),
     }
 }
 
@@ -95,11 +120,8 @@ pub fn find_fragment(page: &RunPage) -> Option<String> {
 pub fn drawing(page: &RunPage, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
         View::Logs => Some(logs::drawing_in_words(&page.run.frame.cluster, palette, page.has_paper_words())),
-        View::Figures => Some(charts::drawing(&page.run.frame.figures.up_to(page.run.now), None, palette)),
-        View::Figure(name) => {
-            Some(charts::drawing(&page.run.frame.figures.up_to(page.run.now), Some(name), palette))
-        }
-        View::Ring | View::History | View::Stage => None,
+        View::Chart => Some(chart::draw(page)),
+        View::Ring | View::History | View::WholeHistory | View::Stage => None,
     }
 }
 
@@ -186,7 +208,7 @@ mod tests {
         for &(view, _) in VIEWS {
             for palette in [&palette::LIGHT, &palette::DARK] {
                 let drawn = drawing(&model.run_page(), view, palette);
-                assert_eq!(drawn.is_none(), matches!(view, View::Ring | View::History));
+                assert_eq!(drawn.is_none(), matches!(view, View::Ring | View::History | View::WholeHistory));
                 drawn
                     .iter()
                     .for_each(|drawn| assert_standalone_svg(&svg_document(&title, drawn, palette, "")));

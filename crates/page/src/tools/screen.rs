@@ -14,6 +14,7 @@ use crate::model::context::Context;
 use crate::model::layout::{Layout, LibraryTab, Narrator, Overlay, Picture, SurfaceKind, Tool};
 use crate::model::lesson::{LessonAction, LessonState};
 use crate::model::msg::Effect;
+use crate::model::notice::Notice;
 use crate::model::page::{ActivityRef, Page};
 use crate::model::press::Focus;
 use crate::model::puzzles::Mode;
@@ -32,6 +33,7 @@ impl<'a> Page<'a> {
         };
         let picture = match (self.shows_history(), self.screen.prefers_logs && !self.screen.parting) {
             _ if self.shows_puzzles() => Picture::Puzzle,
+            _ if self.shows_chart() => Picture::Chart,
             (true, _) => Picture::History,
             (false, true) => Picture::Logs,
             (false, false) => Picture::Ring,
@@ -63,7 +65,7 @@ impl<'a> Page<'a> {
                 Some(Narrator::Notes)
             }
             ActivityRef::Run(..) => {
-                (surface == SurfaceKind::Page && picture != Picture::History).then_some(Narrator::Card)
+                (surface == SurfaceKind::Page && !picture.is_over_time()).then_some(Narrator::Card)
             }
         }
     }
@@ -144,6 +146,16 @@ pub(crate) fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &s
         screen.status = text;
     } else {
         run.caption.refuse(run.now, &text);
+    }
+}
+
+/// Says that a picture is on the clipboard: in the dialog that asked for the picture, or else in a notice.
+pub(crate) fn report_copied_picture(screen: &mut Screen, name: &str) {
+    let text = phrase!("picture.copied", name = name).to_string();
+    if screen.overlay() == Some(Overlay::Share) {
+        screen.status = text;
+    } else {
+        screen.notice = Some(Notice { text, offer: None });
     }
 }
 

@@ -95,6 +95,21 @@ impl<T: Clone> ChunkedVec<T> {
         page.iter().chain(pages.flat_map(|page| page.iter())).chain(&self.tail[tail_index..])
     }
 
+    /// Returns the number of items at the front for which `is_before` holds. It must hold for no later item.
+    pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
+        let mut low = 0;
+        let mut high = self.len();
+        while low < high {
+            let middle = low.midpoint(high);
+            if is_before(&self[middle]) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        low
+    }
+
     /// Puts an item at the end.
     pub fn push(&mut self, item: T) {
         let tail = Tail::make_mut(&mut self.tail);

@@ -1,5 +1,7 @@
 //! What is wrong with a server or a link.
 
+use super::{has_left, is_member};
+use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::settings::Share;
@@ -109,4 +111,33 @@ pub fn is_slow_link(cluster: &Cluster, one: Party, other: Party) -> bool {
             .is_some_and(|own| own.latency.1 > cluster.settings.link.latency.1)
     };
     is_slow(one, other) || is_slow(other, one)
+}
+
+/// Returns whether a server is off, and removed or being removed. It neither joins two sides nor is one.
+pub fn is_gone(cluster: &Cluster, id: ServerId) -> bool {
+    cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none())
+        && (!is_member(cluster, id) || has_left(cluster, id))
+}
+
+/// Returns the groups of servers between which all links are cut both ways, in order.
+pub fn connected_groups(cluster: &Cluster) -> Vec<Vec<ServerId>> {
+    let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
+    let mut groups: Vec<Vec<ServerId>> = Vec::new();
+    let (gone, present): (Vec<ServerId>, Vec<ServerId>) =
+        cluster.machines.keys().partition(|id| is_gone(cluster, **id));
+    for id in present {
+        let is_linked =
+            |group: &mut Vec<ServerId>| group.iter().any(|to| !is_cut(id, *to) || !is_cut(*to, id));
+        let mut merged: Vec<ServerId> = groups.extract_if(.., is_linked).flatten().chain([id]).collect();
+        merged.sort();
+        groups.insert(groups.partition_point(|group| group[0] < merged[0]), merged);
+    }
+    for id in gone {
+        let nearest = |group: &&mut Vec<ServerId>| group.iter().map(|other| other.0.abs_diff(id.0)).min();
+        if let Some(group) = groups.iter_mut().min_by_key(nearest) {
+            group.insert(group.partition_point(|other| *other < id), id);
+        }
+    }
+    groups.sort();
+    groups
 }

@@ -1,10 +1,10 @@
 //! What a client has heard about its request. [`Trace`](super::Trace) says what really became of a write.
 
-use super::{Freshness, Refusal};
+use super::{Freshness, Refusal, Repeat, repeat_of};
 use crate::raft::Micros;
 use crate::sim::client::Call;
 use crate::sim::event::Outcome;
-use crate::store::Response;
+use crate::store::{Command, Response};
 
 /// How a call has ended for its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,4 +41,9 @@ impl Refusal {
     pub fn of(call: &Call) -> Option<Refusal> {
         call.observed.refusal.filter(|_| Reply::of(call) == Reply::NotLeader)
     }
+}
+
+/// Returns whether a call has raised a counter twice, so that its answer is wrong.
+pub fn is_counted_twice(call: &Call) -> bool {
+    matches!(call.operation.command, Command::Incr { .. }) && repeat_of(call) == Some(Repeat::CarriedOut)
 }

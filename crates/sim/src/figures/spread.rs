@@ -17,7 +17,7 @@ impl Spread {
     }
 
     /// Merges another histogram into this one.
-    pub(crate) fn add_all(&mut self, other: &Spread) {
+    pub fn add_all(&mut self, other: &Spread) {
         other.counts.iter().for_each(|(bin, count)| self.add_to_bin(*bin, *count));
     }
 

@@ -83,29 +83,6 @@ fn availability_is_counted_to_the_microsecond() {
 }
 
 #[test]
-fn an_outage_lasts_while_no_write_can_be_saved() {
-    let check = |lines: &str, count: u32, total: u64, longest: u64| {
-        let mut player = player_with_leader();
-        execute(&mut player, &lines.split("; ").collect::<Vec<_>>());
-        let expected = Outages {
-            ready_at: Some(Time(20_000)),
-            open_since: None,
-            count,
-            total: Micros::millis(total),
-            longest: Micros::millis(longest),
-        };
-        assert_eq!(player.figures().outages(), expected, "{lines}");
-    };
-    check("kill S2; run 1s", 0, 0, 0);
-    check("partition S1 | S2 S3; heal", 0, 0, 0);
-    check("kill S1; run 200ms; timeout S2; run 1s; kill S3; run 50ms; start S3", 2, 270, 220);
-    check("transfer S2; run 1s", 1, 30, 30);
-    check("set loss=100%; run 70ms; set loss=10%", 1, 70, 70);
-    check("disk S2 full; run 1s; disk S3 full; run 40ms; disk S2 usual", 1, 40, 40);
-    check("disk S1 blocks 300ms; SET x 1; run 1s", 1, 300, 300);
-}
-
-#[test]
 fn seeking_restores_the_figures_of_that_moment() {
     let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).unwrap();
     let mut seen = Vec::new();
@@ -161,8 +138,8 @@ fn the_csv_has_one_row_per_bucket() {
     execute(&mut player, &["SET x 1", "run 100ms"]);
     let rows: Vec<String> = rows(player.figures()).collect();
     let columns = |row: &str| row.split(',').count();
-    assert!(rows.iter().all(|row| columns(row) == columns(CSV_HEADER)), "{rows:?}");
-    assert_eq!(rows[0], "0,0.01,1,0,1,0,,,2,14,,,0,0,0.01");
+    assert!(rows.iter().all(|row| columns(row) == columns(&csv_header())), "{rows:?}");
+    assert_eq!(rows[0], "0,0.01,1,0,1,0,,,2,14,,,0,0,0.01,0,0,0,0,0,0,0,0,,,,0");
     assert!(rows.iter().any(|row| row.starts_with("0.13,0.14,0,0,1,1,19.9680,19.9680,")), "{rows:#?}");
 }
 

@@ -83,8 +83,10 @@ impl Player {
             let event = self.settle_once(begun);
             return event.map_or(StepResult::NoEvent, |event| self.record_event(event));
         }
+        let waited = self.recording.acts[self.executed_statements].line.waited;
         self.executed_statements += 1;
-        let events = self.checked.act(&statement).unwrap_or_else(|why| {
+        let events = self.checked.act_after(&statement, waited).unwrap_or_else(|why| {
+            self.figures.refused_statements += 1;
             let now = self.now();
             self.timeline.refused.get_or_insert((now, statement, why));
             Vec::new()
@@ -113,7 +115,7 @@ impl Player {
                 self.checked.witness.violations().last().is_some_and(|latest| latest.event == event.id);
             self.timeline.record(&event, &self.checked.cluster, broke);
             self.take_digest(event.id, event.at);
-            self.figures.record_event(&event, &self.checked.cluster);
+            self.figures.record_event(&event, &self.checked);
         }
         if self.played_events == self.events.len() {
             // A list of the exact size saves megabytes. Shrinking the old one would leave holes in the heap.

@@ -23,11 +23,13 @@ impl Player {
     pub fn note(&mut self, text: &str) -> Result<(), Refused> {
         let before = self.last_event_id();
         let mut whole = take(&mut self.timeline);
+        let clients = self.farthest_clients.take();
         let noted = self.insert_statement(Statement::Note(text.into()));
         if noted.is_ok() {
             whole.renumber_after(before, 1);
         }
         self.timeline = whole;
+        self.farthest_clients = clients;
         noted
     }
 
@@ -46,7 +48,9 @@ impl Player {
         let place = index - self.executed_statements;
         let note = later.remove(place);
         let mut whole = take(&mut self.timeline);
+        let clients = self.farthest_clients.take();
         self.discard_future();
+        self.farthest_clients = clients;
         whole.renumber_after(event, -1);
         self.timeline = whole;
         for act in later[place..].iter_mut().filter(|act| act.at == note.at) {

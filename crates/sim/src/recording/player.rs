@@ -13,6 +13,7 @@ use super::timeline::Timeline;
 use super::wait_condition::WaitConditions;
 use crate::check::CheckedCluster;
 use crate::figures::Figures;
+use crate::figures::clients::ClientRecord;
 use crate::raft::Time;
 use crate::raft::chunked_vec::ChunkedVec;
 use crate::sim::event::{Event, EventId};
@@ -25,6 +26,8 @@ pub struct Player {
     pub(super) checked: CheckedCluster,
     /// The statistics up to the current moment.
     pub(super) figures: Figures,
+    /// What the clients had seen at the farthest moment from which the player went back; `None` if it hasn't gone back.
+    pub(super) farthest_clients: Option<ClientRecord>,
     /// Number of recorded statements already executed.
     pub(super) executed_statements: usize,
     /// A recorded `settle` that is still in progress.
@@ -87,6 +90,7 @@ impl Player {
             memory_limit: None,
             checked,
             figures: Figures::default(),
+            farthest_clients: None,
             executed_statements: 0,
             settling: None,
             events: Vec::new(),
@@ -112,6 +116,12 @@ impl Player {
     /// Returns the statistics up to the latest event.
     pub fn figures(&self) -> &Figures {
         &self.figures
+    }
+
+    /// Returns what the clients have seen up to the farthest moment reached.
+    pub fn known_clients(&self) -> &ClientRecord {
+        let present = self.figures.clients();
+        self.farthest_clients.as_ref().filter(|farthest| farthest.is_ahead_of(present)).unwrap_or(present)
     }
 
     pub fn now(&self) -> Time {

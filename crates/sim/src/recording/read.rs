@@ -1,6 +1,6 @@
 //! Parses a recording from its script form.
 
-use super::saved::lines;
+use super::CommandLine;
 use super::{Origin, Recording, Timed};
 use crate::raft::Time;
 use crate::script::Script;
@@ -54,7 +54,7 @@ impl Recording {
                 Line::At { time, .. } if *time < end => return Err(only_script),
                 Line::At { time, nth: Some(nth), line: Some(inner) } => {
                     let Line::Act(statement) = &**inner else { return Err(only_script) };
-                    let line = lines::read(&source.text);
+                    let line = CommandLine::read_comment(&source.text);
                     recording.acts.push(Timed { at: *time, nth: *nth, statement: statement.clone(), line });
                     end = *time;
                 }

@@ -108,6 +108,7 @@ impl Player {
             played_events: 0,
             checked: copy.checked.clone().unpack(),
             figures: copy.figures.clone(),
+            farthest_clients: None,
             keyframes: Keyframes::fixed(copy),
             frame: RefCell::new(None),
             edition: 0,
@@ -143,6 +144,7 @@ impl Player {
     /// Restores a keyframe.
     fn restore_keyframe(&mut self, keyframe: Keyframe) {
         self.save_final_digest();
+        self.farthest_clients = Some(self.known_clients().clone());
         let last = keyframe.last();
         let position = self.events.binary_search_by_key(&last, |event| event.id);
         self.played_events = match position {
@@ -172,6 +174,14 @@ impl Player {
     /// If it is refused, in which case nothing changes, or if a `settle` does not end, in which case its deliveries
     /// stay.
     pub fn act(&mut self, statement: Statement) -> Result<(), Refused> {
+        self.act_as(statement, CommandLine::default())
+    }
+
+    /// Like [`Player::act`], for a statement that was entered by this line.
+    ///
+    /// # Errors
+    /// As for [`Player::act`].
+    pub fn act_as(&mut self, statement: Statement, line: CommandLine) -> Result<(), Refused> {
         let statement = self.checked.cluster.resolve_leader(&statement)?.into_owned();
         if !matches!(statement, Statement::Settle(_)) {
             // Only the cluster can refuse. A copy of the checker would cost as much as there are keys.
@@ -184,7 +194,7 @@ impl Player {
         self.expand_settle();
         self.discard_future();
         let (at, nth) = (self.now(), self.checked.cluster.events_now());
-        self.recording.acts.push(Timed::new(at, nth, statement));
+        self.recording.acts.push(Timed { at, nth, statement, line });
         self.execute_next_statement();
         // A fault that the statement starts or stops acts at once, even if the run is paused.
         while (self.settling.is_some() || self.checked.cluster.is_schedule_due()) && self.step() {}
@@ -218,21 +228,12 @@ impl Player {
         Ok(())
     }
 
-    /// Says how the statement at this position in the recording was entered. The run stays the same.
+    /// Says how the statement at this position in the recording was entered. The run stays the same, and so do its
+    /// figures: give a wait to [`Player::act_as`].
     pub fn set_line(&mut self, position: usize, line: CommandLine) {
         if let Some(act) = self.recording.acts.get_mut(position) {
             act.line = line;
         }
-    }
-
-    /// Like [`Player::act`], for a statement that was entered by this line.
-    ///
-    /// # Errors
-    /// As for [`Player::act`].
-    pub fn act_as(&mut self, statement: Statement, line: CommandLine) -> Result<(), Refused> {
-        self.act(statement)?;
-        self.set_line(self.executed_statements - 1, line);
-        Ok(())
     }
 
     /// Ends the recording at the current moment, as a statement would.
@@ -249,6 +250,7 @@ impl Player {
         self.keyframes.forget(|copy| copy.last() <= last);
         self.timeline.truncate_after(last, now);
         self.trail.truncate_after(last);
+        self.farthest_clients = None;
         self.other_version = None;
     }
 
@@ -263,7 +265,8 @@ impl Player {
             return Ok(());
         }
         let pairs = self.recording.acts.iter().zip(recording.acts.iter());
-        let common = pairs.take_while(|(own, other)| own == other).count();
+        let common =
+            pairs.take_while(|(own, other)| own == other && own.line.waited == other.line.waited).count();
         let fits = |acts: &ChunkedVec<Timed>, copy: &Keyframe| {
             copy.acts_done <= common
                 && acts.get(common).is_none_or(|act| copy.position() <= (act.at, act.nth))
@@ -282,6 +285,7 @@ impl Player {
         self.events.truncate(self.played_events);
         self.timeline.truncate_after(self.last_event_id(), self.now());
         self.trail.truncate_after(self.last_event_id());
+        self.farthest_clients = None;
         self.other_version = None;
         Ok(())
     }

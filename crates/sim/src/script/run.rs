@@ -1,11 +1,13 @@
 //! Runs the cases of a script and reports the results.
 
+use super::command_line::CommandLine;
 use super::condition::describe_violation;
 use super::error::Error;
 use super::file::{Case, Script, Source};
 use super::line::Line;
 use super::session::{LineResult, Session, Timed};
 use crate::check::{CheckedCluster, Violation};
+use crate::raft::Micros;
 use crate::raft::rules::Rules;
 use crate::sim::event::Event;
 use crate::words::{format_time, modified};
@@ -157,6 +159,7 @@ impl Runner<'_> {
             }
             self.report_result(index, result);
         }
+        self.session.waited = Micros(0);
         self.begin(self.lines.len());
         self.finish_case();
         Ok(())
@@ -171,6 +174,7 @@ impl Runner<'_> {
             Ok(line) => Ok(line),
             Err(error) => Err(error.clone()),
         };
+        self.session.waited = CommandLine::read_comment(text).waited;
         let (observer, left) = (&mut *self.observer, &mut self.events_left);
         match line {
             Ok(line) => self.session.record_within(

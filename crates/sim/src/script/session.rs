@@ -33,6 +33,8 @@ pub struct Session {
     pub asker: Option<ClientId>,
     /// How many `expect violated …` held.
     pub violations_expected: usize,
+    /// How long the statement of the next line has waited for its turn, as the line's comment says.
+    pub waited: Micros,
 }
 
 /// A statement and the moment at which it ran. Two are equal if they play alike, whatever their lines.
@@ -314,7 +316,8 @@ impl Session {
         let result = self.act(&statement, observer);
         let is_replayed = matches!(statement, Statement::Real(_)) && result == LineResult::Done;
         if is_replayed || (self.now(), self.checked().cluster.events_now()) != (at, nth) {
-            acts.push(Timed::new(at, nth, statement));
+            let line = CommandLine { waited: self.waited, ..CommandLine::default() };
+            acts.push(Timed { at, nth, statement, line });
         }
         result
     }
@@ -323,7 +326,8 @@ impl Session {
         if let Statement::Settle(among) = statement {
             return self.settle(among, observer);
         }
-        match self.checked_mut().act(statement) {
+        let waited = self.waited;
+        match self.checked_mut().act_after(statement, waited) {
             Err(why) => {
                 let cluster = &self.watched.as_ref().expect("the session has begun").cluster;
                 cluster

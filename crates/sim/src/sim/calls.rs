@@ -11,7 +11,7 @@ use super::packet::{Body, ClientRequest, Packet};
 use super::statement::{ClientId, Operation, Party};
 use crate::host::Answer;
 use crate::raft::rules::Rule;
-use crate::raft::{Micros, ServerId};
+use crate::raft::{Micros, ServerId, Time};
 use crate::store::{Command, Response};
 
 /// The number of recent calls among which a new operation looks for an equal one to share memory with.
@@ -28,6 +28,7 @@ impl Cluster {
 
     /// Starts an operation, or queues it if the client is busy.
     pub(super) fn call(&mut self, id: ClientId, operation: Operation) {
+        let entered_at = self.entered_at();
         let client = self.client(id);
         // Every call is kept, and a load repeats most of its operations.
         let recent = client.closed.from(client.closed.len().saturating_sub(MAX_COMPARED_CALLS));
@@ -35,18 +36,23 @@ impl Cluster {
         let operation = equal.unwrap_or_else(|| operation.into());
         if client.open.is_some() {
             client.waiting.push(operation);
+            client.waiting_since.push(entered_at);
         } else {
-            self.invoke(id, operation);
+            self.invoke(id, operation, entered_at);
         }
     }
 
-    pub(super) fn invoke(&mut self, id: ClientId, operation: Arc<Operation>) {
+    pub(super) fn invoke(&mut self, id: ClientId, operation: Arc<Operation>, entered_at: Time) {
+        let answer_at_start =
+            operation.command.reads_only().then(|| self.read_latest(&operation, self.highest_applied));
         let (now, event, reads) = (self.now, self.current.id, self.settings.reads);
         let Some(client) = self.clients.get_mut(&id) else { return };
         let command = operation.command.clone();
         let sequence = client.next_sequence;
         let asked = client.begin(operation, reads, now, event);
         if let Some(call) = &mut client.open {
+            call.entered_at = entered_at;
+            call.answer_at_start = answer_at_start.flatten().map(Arc::new);
             call.observed.applied_before = self.highest_applied;
         }
         self.emit(EventDetail::Invoked { client: id, sequence, command });
@@ -157,6 +163,7 @@ impl Cluster {
         if call.observed.freshness == Freshness::MaybeOld {
             call.observed.freshness = self.compare_answer(&call, &outcome);
         }
+        call.answer_at_start = None;
         let client = self.client(id);
         client.deadline = None;
         let (sequence, asked) = (call.sequence, call.asked);
@@ -170,7 +177,7 @@ impl Cluster {
         if (&call.operation.command, &outcome) == (&Command::Unwatch, &Outcome::Answered(Response::Ok)) {
             client.watches.clear();
         }
-        let next = client.waiting.pop_front();
+        let next = client.waiting.pop_front().zip(client.waiting_since.pop_front());
         client.closed.push(Arc::new(call));
         let unknown = is_unknown(&outcome);
         self.emit(EventDetail::Closed { client: id, sequence, asked, outcome });
@@ -178,8 +185,8 @@ impl Cluster {
             self.track_unknown(id);
         }
         watches.into_iter().for_each(|(watched, from)| self.begin_watch(id, watched, from));
-        if let Some(operation) = next {
-            self.invoke(id, operation);
+        if let Some((operation, entered_at)) = next {
+            self.invoke(id, operation, entered_at);
         }
     }
 }

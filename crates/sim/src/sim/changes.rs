@@ -27,6 +27,8 @@ pub struct ChangeRequest {
     pub goal: ChangeGoal,
     /// The event in which the leader accepted it.
     pub event: EventId,
+    /// When it was entered. It may then have waited in the page until `asked_at`.
+    pub entered_at: Time,
     pub asked_at: Time,
     pub leader: ServerId,
     term: Term,
@@ -120,6 +122,7 @@ impl Cluster {
 
     /// Begins to track a change that `leader` has accepted in the current event.
     pub(super) fn track_change(&mut self, leader: ServerId, term: Term, goal: ChangeGoal) {
+        let entered_at = self.entered_at();
         let requests = Arc::make_mut(&mut self.changes);
         if requests.len() == MAX_REQUESTS {
             requests.remove(0);
@@ -127,6 +130,7 @@ impl Cluster {
         requests.push(ChangeRequest {
             goal,
             event: self.current.id,
+            entered_at,
             asked_at: self.now,
             leader,
             term,

@@ -8,10 +8,11 @@ use super::fate::{Fate, is_unknown};
 use super::observed::{Observed, Refusal};
 use super::packet::Answer;
 use super::settings::Reads;
-use super::statement::{ClientId, Operation};
+use super::statement::{ClientId, Operation, ReadMode};
 use super::watch::{Watch, WatchEvent, WatchLog};
 use crate::raft::chunked_vec::ChunkedVec;
-use crate::raft::{Index, ServerId, Time};
+use crate::raft::{Index, Micros, ServerId, Time};
+use crate::store::Response;
 
 /// One client.
 #[derive(Clone, Debug)]
@@ -23,6 +24,8 @@ pub struct Client {
     pub open: Option<Call>,
     /// The operations queued after the open one.
     pub waiting: ChunkedVec<Arc<Operation>>,
+    /// When each of those was entered.
+    pub(crate) waiting_since: ChunkedVec<Time>,
     /// The operations that ended, oldest first.
     pub closed: ChunkedVec<Arc<Call>>,
     /// Its active watches.
@@ -57,6 +60,8 @@ pub struct Call {
     pub sequence: u64,
     /// The operation, shared with its requests.
     pub operation: Arc<Operation>,
+    /// When it was entered. It may then have waited for its turn, in the page or at its client.
+    pub entered_at: Time,
     /// When it was called.
     pub invoked_at: Time,
     /// The event in which it was called.
@@ -76,6 +81,9 @@ pub struct Call {
     /// The real outcome, if the client doesn't know it but the simulator does.
     pub fate: Option<Fate>,
     pub(crate) observed: Observed,
+    /// What the store that was furthest ahead would have answered when this read began. `None` for a write, once the
+    /// call has ended, and if no server that was up had applied everything.
+    pub(super) answer_at_start: Option<Arc<Response>>,
     /// The number of redirects that it followed since its last timeout.
     pub(super) redirects: u32,
 }
@@ -110,6 +118,18 @@ impl Call {
         }
     }
 
+    /// Returns the time from entering it until its end; `None` if it is open.
+    pub fn took(&self) -> Option<Micros> {
+        Some(self.end.as_ref()?.at - self.entered_at)
+    }
+
+    /// Whether it is a read that its server answers from its own state, which may be stale.
+    pub fn is_local_read(&self) -> bool {
+        let how = self.operation.how;
+        self.operation.command.reads_only()
+            && (how == ReadMode::Local || how == ReadMode::AsSet && self.read_mode == Reads::Local)
+    }
+
     /// Whether it is a write that ended with an unknown outcome.
     pub fn is_unknown(&self) -> bool {
         let ended_so = self.end.as_ref().is_some_and(|end| is_unknown(&end.outcome));
@@ -125,6 +145,7 @@ impl Client {
             believes: first,
             open: None,
             waiting: ChunkedVec::default(),
+            waiting_since: ChunkedVec::default(),
             closed: ChunkedVec::default(),
             watches: Vec::new(),
             heard: ChunkedVec::default(),
@@ -167,6 +188,7 @@ impl Client {
         self.open = Some(Call {
             sequence,
             operation,
+            entered_at: now,
             invoked_at: now,
             invoked_in: event,
             attempts: 0,
@@ -177,6 +199,7 @@ impl Client {
             applied: None,
             fate: None,
             observed: Observed::default(),
+            answer_at_start: None,
             redirects: 0,
         });
         asked

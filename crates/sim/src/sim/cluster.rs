@@ -27,7 +27,7 @@ use crate::host::{Action, Answer, Host, HostContext};
 use crate::raft::chunked_vec::ChunkedVec;
 use crate::raft::rules::Rules;
 use crate::raft::server::{Input, Write, WriteId};
-use crate::raft::{Index, ServerId, Time};
+use crate::raft::{Index, Micros, ServerId, Time};
 
 /// The whole state of a run. Only statements and events change it: see [`Cluster::act`] and [`Cluster::step`].
 #[derive(Clone, Debug)]
@@ -56,6 +56,8 @@ pub struct Cluster {
     pub(super) queue: BTreeMap<(Time, u64), Due>,
     events: Vec<Event>,
     pub(super) current: CurrentEvent,
+    /// How long the statement that is running has waited for its turn. It never affects what happens.
+    pub(crate) waited: Micros,
     refused: Vec<EventDetail>,
     events_now: u32,
     next_order: u64,
@@ -121,6 +123,7 @@ impl Cluster {
             queue: BTreeMap::new(),
             events: Vec::new(),
             current: CurrentEvent::default(),
+            waited: Micros(0),
             refused: Vec::new(),
             events_now: 0,
             next_order: 1,
@@ -314,6 +317,11 @@ impl Cluster {
         self.update_lost_entries(&event);
         self.events.push(event);
         self.events_now += 1;
+    }
+
+    /// Returns when the statement that is running was entered.
+    pub(super) fn entered_at(&self) -> Time {
+        Time(self.now.0.saturating_sub(self.waited.0))
     }
 
     /// Cancels the current event, because its statement was refused.

@@ -33,7 +33,7 @@ pub enum Fate {
 type RequestKey = (u32, u64);
 
 /// Whether this outcome leaves the client unsure if its operation happened.
-pub(super) fn is_unknown(outcome: &Outcome) -> bool {
+pub(crate) fn is_unknown(outcome: &Outcome) -> bool {
     match outcome {
         Outcome::Unknown => true,
         Outcome::Answered(response) => is_session_expired(response),

@@ -7,7 +7,7 @@ use super::client::{Call, Client};
 use super::cluster::Cluster;
 use super::effect::Effect;
 use super::event::Outcome;
-use super::statement::ClientId;
+use super::statement::{ClientId, Operation};
 use crate::raft::{Index, ServerId, Term};
 use crate::store::Response;
 
@@ -122,18 +122,27 @@ impl Cluster {
         }
     }
 
-    /// Compares an answer that may be old with the answer of the store that is furthest ahead.
+    /// Compares an answer that may be old with the latest answers at the start and at the end of its call. A write that
+    /// was applied in between doesn't make it old.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn compare_answer(&self, call: &Call, outcome: &Outcome) -> Freshness {
         let Outcome::Answered(response) = outcome else { return Freshness::Current };
-        let stores = self.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
-        let ahead = stores.max_by_key(|store| store.applied());
-        match ahead.filter(|store| store.applied() >= call.observed.applied_before.0) {
-            None => Freshness::MaybeOld,
-            Some(store) if store.read(&call.operation.command, call.operation.revision) == *response => {
-                Freshness::Current
-            }
-            Some(_) => Freshness::Old,
+        let at_end = self.read_latest(&call.operation, call.observed.applied_before);
+        let latest = [call.answer_at_start.as_deref(), at_end.as_ref()];
+        if latest.contains(&Some(response)) {
+            Freshness::Current
+        } else if latest == [None, None] {
+            Freshness::MaybeOld
+        } else {
+            Freshness::Old
         }
+    }
+
+    /// Reads from the store that is furthest ahead; `None` unless a server that has applied `index` is up.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn read_latest(&self, operation: &Operation, index: Index) -> Option<Response> {
+        let stores = self.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
+        let ahead = stores.max_by_key(|store| store.applied()).filter(|store| store.applied() >= index.0)?;
+        Some(ahead.read(&operation.command, operation.revision))
     }
 }

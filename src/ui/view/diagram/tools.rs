@@ -6,13 +6,17 @@ use yew::prelude::*;
 use crate::diagram::{Entry, Level};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
+use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::model::action::{Action, HistoryAction, SeekAction, ToolAction};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::picture::View;
 use crate::ui::state::model::place::SeekTarget;
 use crate::ui::state::time::scrubbing::open_target;
-use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::save_picture;
 use crate::ui::view::stage::{move_focus_with_arrows, tab_index};
 use crate::words::language::phrase;
 
@@ -28,6 +32,8 @@ pub(crate) fn view(level: Level, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="history-tools">
+            { icon_button("btn plain square", OutlineIcon::CHART.view(), phrase!("clients_chart.title").text(), ToolAction::Toggle(Pane::Chart).into(), send) }
+            { save_picture::copy_button(View::History, send) }
             { button("btn plain", phrase!("history.list").text(), Action::Tool(ToolAction::OpenSection(Section::InSight)), send) }
             { zoom(2.0, phrase!("history.less").text(), '−', Level::Terms) }
             <output>{ name_level(level) }</output>

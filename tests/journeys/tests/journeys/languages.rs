@@ -192,7 +192,7 @@ fn no_english_is_left_in_a_challenges_tools_and_the_search() {
             ("rules", &[][..]),
             ("settings", &[".fold h3 button", ".fold + .fold h3 button"]),
             ("events", &[".tool .tabs button:last-child", ".reads button", ".client-head button"]),
-            ("figures", &[".figure-deeds [aria-expanded]"]),
+            ("figures", &[]),
             ("inside", &[]),
             ("why", &[".fold h3 button"]),
             ("branches", &[]),

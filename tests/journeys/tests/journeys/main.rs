@@ -1,6 +1,7 @@
 //! The journeys, a file for each part of the page.
 
 mod axe;
+mod chart;
 mod classroom;
 mod cluster;
 mod console;

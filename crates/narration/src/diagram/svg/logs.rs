@@ -57,6 +57,25 @@ impl Holdings<'_> {
         }
     }
 
+    /// Draws the data of a saved picture after the position `left`, and returns its width. Nothing is drawn without keys.
+    pub(super) fn draw_final_data(&self, left: i32) -> (String, i32) {
+        const WIDTH: i32 = 130;
+        const GAP: i32 = 16;
+        if self.data(false).key_count == 0 {
+            return (String::new(), 0);
+        }
+        let right = left + GAP + WIDTH;
+        let title = phrase!("data.title").text();
+        let heading = text(
+            right,
+            self.figure.style.clients_at - 22,
+            title,
+            self.paint.ink,
+            &format!(r#"text-anchor="end" {BOLD}"#),
+        );
+        (heading + &self.draw_data(right, WIDTH, false), GAP + WIDTH)
+    }
+
     /// Draws the heading of the logs. If `data_end` is given, also draws the heading of the data, right-aligned at that
     /// position.
     pub fn draw_headings(&self, LogRoom { left, width }: LogRoom, data_end: Option<i32>) -> String {

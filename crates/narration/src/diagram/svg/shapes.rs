@@ -170,11 +170,11 @@ pub fn escape(words: &str) -> String {
     escaped
 }
 
-pub(super) fn text(x: i32, y: i32, words: &str, fill: &str, attributes: &str) -> String {
+pub(crate) fn text(x: i32, y: i32, words: &str, fill: &str, attributes: &str) -> String {
     format!("<text x=\"{x}\" y=\"{y}\" fill=\"{fill}\" {attributes}>{}</text>\n", escape(words))
 }
 
-pub(super) fn rect(x: i32, y: i32, width: i32, height: i32, fill: &str) -> String {
+pub(crate) fn rect(x: i32, y: i32, width: i32, height: i32, fill: &str) -> String {
     format!("<rect x=\"{x}\" y=\"{y}\" width=\"{}\" height=\"{height}\" fill=\"{fill}\"/>\n", width.max(0))
 }
 

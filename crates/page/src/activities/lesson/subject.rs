@@ -59,6 +59,7 @@ fn of_story(page: &RunPage, story: Story) -> Subject {
         has_terms: has("terms"),
         has_paper_words: has("paper"),
         has_letters: has("letters"),
+        has_chart: has("chart"),
     }
 }
 

@@ -5,6 +5,7 @@
 mod items;
 mod news;
 
+use std::cell::LazyCell;
 use std::rc::Rc;
 
 use crate::facts;
@@ -69,10 +70,10 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
 /// Returns the same items, with the answers that can still change described again.
 fn refresh(page: &RunPage) -> Vec<Rc<Item>> {
     let mut items = page.run.transcript.items.to_vec();
-    let mut lines = page.run.listing().list();
+    let lines = LazyCell::new(|| Vec::from_iter(page.run.listing().list()));
     for item in items.iter_mut().rev() {
         if item.answer().is_some_and(|answer| answer.is_pending || answer.can_change)
-            && let Some(new) = items::describe_again(page, item.key, &mut lines).filter(|new| *new != **item)
+            && let Some(new) = items::describe_again(page, item.key, &lines).filter(|new| *new != **item)
         {
             *item = Rc::new(new);
         }

@@ -6,8 +6,8 @@ use crate::model::console::line::{CommandReply, Entry, EntryContent, LineContent
 use crate::model::console::output::Output;
 use crate::model::console::spelling;
 use crate::model::transcript::ItemKey;
-use crate::raft::Time;
-use crate::recording::{Author, Player, Recording, Timed};
+use crate::raft::{Micros, Time};
+use crate::recording::{Author, CommandLine, Player, Recording, Timed, Turn};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
@@ -29,6 +29,9 @@ pub struct Listing<'a> {
 pub struct Listed<'a> {
     pub key: ItemKey,
     pub at: Time,
+    pub rank: Rank,
+    /// When it was entered; `None` unless it has waited for its turn.
+    pub queued_at: Option<Time>,
     pub is_later: bool,
     pub is_undone: bool,
     /// Whether it comes from a run that was opened.
@@ -36,6 +39,33 @@ pub struct Listed<'a> {
     /// Whether it is the newest command that has an answer.
     pub is_newest: bool,
     pub source: Source<'a>,
+}
+
+/// A line's place in the order of typing: the number of statements that were recorded before it was entered, and then its
+/// place among the lines that were entered before the next statement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Rank(usize, u64);
+
+impl Rank {
+    /// Skips the captions that follow, so that adding one doesn't change the order of other lines.
+    fn new(recording: &Recording, recorded: usize, place: u64) -> Rank {
+        let later = recording.acts.iter().skip(recorded);
+        let captions = later.take_while(|act| matches!(act.statement, Statement::Note(_))).count();
+        Rank(recorded + captions, place)
+    }
+
+    /// Returns the rank of a line that joined the queue at this time. Without a `turn`, it comes last in its microsecond.
+    pub fn of_queued(recording: &Recording, entered_at: Time, turn: Option<Turn>) -> Rank {
+        let end = recording.count_before(entered_at + Micros(1));
+        let Some(Turn { after, number }) = turn else { return Rank::new(recording, end, u64::MAX - 1) };
+        let start = recording.count_before(entered_at);
+        let mut earlier = (start..end)
+            .filter(|position| !matches!(recording.acts[*position].statement, Statement::Note(_)));
+        let recorded = (after as usize)
+            .checked_sub(1)
+            .map_or(start, |last| earlier.nth(last).map_or(end, |position| position + 1));
+        Rank::new(recording, recorded, 2 * u64::from(number) + 1)
+    }
 }
 
 #[derive(Clone)]
@@ -164,8 +194,15 @@ impl<'a> Listing<'a> {
 
     fn describe_line(self, line: RecordedLine<'a>) -> Listed<'a> {
         let start = line.positions.start;
+        let Timed { at, line: CommandLine { waited, turn, .. }, .. } = *line.first();
+        let queued_at = (waited.0 > 0 || turn.is_some()).then(|| Time(at.0.saturating_sub(waited.0)));
+        let own_rank = Rank(start, u64::MAX);
         Listed {
             key: ItemKey::Recorded(start),
+            rank: queued_at.map_or(own_rank, |entered_at| {
+                Rank::of_queued(self.recording, entered_at, turn).min(own_rank)
+            }),
+            queued_at,
             at: line.first().at,
             is_later: start >= self.playhead.executed,
             is_undone: false,
@@ -179,6 +216,8 @@ impl<'a> Listing<'a> {
         Listed {
             key: ItemKey::Printed(entry.id),
             at: entry.position.at,
+            rank: Rank::new(self.recording, entry.position.recorded, 2 * entry.position.next_waiting as u64),
+            queued_at: None,
             is_later: !entry.is_undone && entry.is_after(self.playhead),
             is_undone: entry.is_undone,
             is_reopened: entry.is_reopened,

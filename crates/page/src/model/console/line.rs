@@ -32,6 +32,8 @@ pub struct Position {
     pub executed: usize,
     /// The number of all statements, including later ones. The entry is listed below them.
     pub recorded: usize,
+    /// The id that the next waiting command was going to get. The entry is listed below the earlier ones.
+    pub next_waiting: usize,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -95,7 +97,13 @@ impl Position {
     /// Returns the position of a playhead that shows the time `at`.
     pub fn of(player: &Player, at: Time) -> Position {
         let executed = player.executed_statement_count();
-        Position { at, event: last_event_id(player), executed, recorded: player.recording().acts.len() }
+        Position {
+            at,
+            event: last_event_id(player),
+            executed,
+            recorded: player.recording().acts.len(),
+            next_waiting: 0,
+        }
     }
 }
 

@@ -74,6 +74,8 @@ pub struct Subject {
     pub has_paper_words: bool,
     /// Whether the followers' rows have the letters of Figure 7.
     pub has_letters: bool,
+    /// Whether a story shows the clients' chart in the ring's place.
+    pub has_chart: bool,
 }
 
 /// What a slide shows after its exercise. Each part is a stop for the clicker.

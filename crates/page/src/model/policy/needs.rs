@@ -50,6 +50,7 @@ pub(super) fn find_need(action: &Action, owner: Owner) -> Need {
         | Action::Story(_)
         | Action::Branch(_)
         | Action::History(_)
+        | Action::Chart(_)
         | Action::Select(_)
         | Action::Ring(_)
         | Action::Edit(Edit::Copy | Edit::Clear)
@@ -159,7 +160,7 @@ pub(super) fn steers_comparison(action: &Action) -> bool {
         action,
         Action::Seek(SeekAction::Step(_))
             | Action::Time(TimeAction::PlayOrPause)
-            | Action::Tool(ToolAction::Toggle(Pane::History) | ToolAction::Open(Tool::Figures))
+            | Action::Tool(ToolAction::Toggle(Pane::History | Pane::Chart) | ToolAction::Open(Tool::Figures))
             | Action::Story(StoryAction::Resume)
     )
 }

@@ -26,7 +26,9 @@ pub(crate) fn steer(both: &mut RunComparison, playback: &Playback, action: &Acti
         Action::Seek(SeekAction::Step(direction)) => both.move_playhead(&CompareAction::Step(*direction)),
         Action::Time(TimeAction::PlayOrPause) => both.play_or_pause(),
         Action::Tool(ToolAction::Toggle(Pane::History)) => both.toggle(ComparedView::Histories),
-        Action::Tool(ToolAction::Open(Tool::Figures)) => both.toggle(ComparedView::Results),
+        Action::Tool(ToolAction::Open(Tool::Figures) | ToolAction::Toggle(Pane::Chart)) => {
+            both.toggle(ComparedView::Results)
+        }
         Action::Story(StoryAction::Resume) if both.what_if.is_some() => both.resume(),
         _ => return,
     }

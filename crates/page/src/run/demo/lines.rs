@@ -100,7 +100,7 @@ impl Take {
         if let Ok(resolved) = self.cluster().resolve_leader(&line.statement) {
             line.statement = resolved.into_owned();
         }
-        if let Err(why) = self.player.act(line.statement.clone()) {
+        if let Err(why) = self.player.act_as(line.statement.clone(), line.entered.clone()) {
             self.refusals.insert(position, why.to_string());
         }
         if let Statement::Note(text) = &line.statement {

@@ -18,7 +18,7 @@ use crate::model::lesson::progress::Progress;
 use crate::page_fixture;
 use crate::recording::link::Link;
 
-fn specimen(name: &str) -> String {
+pub(super) fn specimen(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/specimens").join(name);
     fs::read_to_string(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
 }
@@ -29,7 +29,7 @@ fn stored_item(name: &str) -> String {
     storage["localStorage"][format!("raftarium.{name}")].as_str().unwrap().to_owned()
 }
 
-fn open(name: &str, text: String) -> Model {
+pub(super) fn open(name: &str, text: String) -> Model {
     let mut model = new_model();
     update(&mut model, OpenAction::Text { name: name.into(), text: Ok(text) });
     assert_eq!(model.place.screen.status, format!("{} is open.", name.trim_end_matches(".raft")));

@@ -53,8 +53,8 @@ fn commands_stand_as_typed_with_their_answers_entries_and_servers() {
     enter_all(&mut model, &["", "HGETALL db", ""]);
     let expected = [
         "etcdctl put a 1 OK. Saved. #2 at S1",
-        "HGETALL db @S1 local No such key. at S1",
         "hset db host:pg port:5432 2 new fields. Saved. #3 at S1",
+        "HGETALL db @S1 local No such key. at S1",
         "get a 1 at S1",
         "HGETALL db host: pg, port: 5432 at S1",
     ];
@@ -70,8 +70,8 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
     let expected = [
         "You crashed S1.",
         "timeout S2 Done.",
-        "S2 was elected leader of term 2.",
         "SET a 1 OK. Saved. #3 at S2",
+        "S2 was elected leader of term 2.",
     ];
     assert_eq!(items(&model), expected);
     let crash = model.run().transcript.items[0].moment.unwrap();

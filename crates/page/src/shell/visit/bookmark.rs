@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::activities::story::{self, Navigator};
 use crate::activities::{lesson, puzzles};
 use crate::examples::scenarios::Scenario;
+use crate::figures::clients::TimeRange;
 use crate::first_screen::stage::log_editor;
 use crate::model::activity::{Role, Story};
 use crate::model::branches::BranchAction;
@@ -158,6 +159,8 @@ fn write_view(page: &RunPage) -> ViewBookmark {
         edited_logs: page.run.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
         guesses_first: page.run.inside.guesses_first,
         has_history: page.screen.open.has(Pane::History),
+        has_chart: page.screen.open.has(Pane::Chart),
+        range: page.run.chart.range.map(|range| (range.from, range.to)),
         prefers_logs: page.screen.prefers_logs,
         speed: page.run.playback.stop,
         is_playing: page.run.playback.plays_without_panels() && stop.is_none(),
@@ -358,5 +361,7 @@ fn restore_tools(run: &mut Run, cx: &mut Context, view: &ViewBookmark) {
     run.inside.server = view.inside;
     run.inside.guesses_first = view.guesses_first;
     cx.screen.open.set(Pane::History, view.has_history);
+    cx.screen.open.set(Pane::Chart, view.has_chart);
+    run.chart.range = view.range.map(|(from, to)| TimeRange { from, to });
     cx.screen.prefers_logs = view.prefers_logs;
 }

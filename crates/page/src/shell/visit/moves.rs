@@ -10,7 +10,6 @@ use crate::model::layout::LibraryTab;
 use crate::model::live::Tracking;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::panes::Pane;
 use crate::model::run::Run;
 use crate::model::runs::{ClosedRun, RunsAction};
 use crate::model::visit::{Place, PlaceInfo, Snapshot, Visit};
@@ -174,7 +173,7 @@ fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Pl
     // An article has chosen the picture of its embed, and has sized the embed for that picture.
     let screen = &model.place.screen;
     if model.surface.is_embedded && screen.lesson_view.is_none() {
-        next.screen.open.set(Pane::History, screen.open.has(Pane::History));
+        next.screen.open.set_picture(screen.open.picture().filter(|_| !screen.is_chart_subject));
     }
     model.place = next;
     // The limit of memory reserves some, so it is set only after the previous run has been dropped.

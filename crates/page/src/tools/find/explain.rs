@@ -85,7 +85,7 @@ pub(crate) fn show_explanation(run: &mut Run, screen: &mut Screen, subject: Subj
     let event = why.event.and_then(|id| why::find(events, id));
     let news = event
         .map_or_else(Vec::new, |event| event.news.iter().map(|news| words::sentence(news).text).collect());
-    run.explanation = Some(Rc::new(OpenExplanation { why, news }));
+    run.explanation = Some(Rc::new(OpenExplanation { request: String::new(), why, news }));
     if let Subject::Event(id) = subject {
         run.selection = Some(Selection::Event(id));
     }

@@ -1,4 +1,4 @@
-//! Opens and closes the History, and the tools that have a button in the time bar.
+//! Opens and closes the History, the clients' chart, and the tools that have a button in the time bar.
 
 use crate::base::selection::Selection;
 use crate::model::layout::Tool;
@@ -9,8 +9,8 @@ use crate::tools::screen;
 
 pub fn toggle(screen: &mut Screen, surface: &Surface, selection: &mut Option<Selection>, pane: Pane) {
     match pane.tool() {
-        // A small screen shows the list of events in the History's place, so the list must close for the History to appear.
-        None if pane == Pane::History && surface.is_small && screen.tool() == Some(Tool::Events) => {
+        // A small screen shows the list of events in the picture's place, so the list must close for the picture to appear.
+        None if surface.is_small && screen.tool() == Some(Tool::Events) => {
             screen.close_tool();
             screen.open.set(pane, true);
         }

@@ -126,6 +126,7 @@ fn any_line() -> impl Strategy<Value = CommandLine> {
         author,
         text,
         waited: Micros(waited),
+        turn: (waited % 2 == 0).then_some(crate::recording::Turn { after: 3, number: waited as u32 }),
         continues,
     })
 }
@@ -134,9 +135,9 @@ proptest! {
     #[test]
     fn any_line_of_any_statement_round_trips(statement in random::statement(), line in any_line()) {
         let act = Timed { at: Time(7), nth: 0, statement: statement.clone(), line: line.clone() };
-        let text = format!("{}{}", crate::recording::timed_line(&act), lines::write(&line));
+        let text = format!("{}{}", crate::recording::timed_line(&act), line.write_comment());
         prop_assert_eq!(crate::script::parse_line(&text), Ok(Some(crate::recording::timed_line(&act))));
-        prop_assert_eq!(&lines::read(&text), &line);
+        prop_assert_eq!(&CommandLine::read_comment(&text), &line);
 
         let waiting = vec![WaitingCommand { statement, line, entered_at: Time(7) }];
         let run = SavedRun::from(SavedBranch { waiting, ..SavedBranch::new(Recording::default(), Time(9), Origin::current()) });

@@ -7,7 +7,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{SavedBranch, SavedRun, WaitingCommand, lines};
+use super::{SavedBranch, SavedRun, WaitingCommand};
+use crate::recording::CommandLine;
 use crate::script::line::Line;
 use crate::script::parse::exact_line;
 
@@ -19,7 +20,7 @@ pub(super) fn write(run: &SavedRun) -> String {
         for WaitingCommand { statement, line, entered_at } in &branch.waiting {
             let act = Some(Box::new(Line::Act(statement.clone())));
             let entered = Line::At { time: *entered_at, nth: None, line: act };
-            text += &format!("{PREFIX}{id}: {entered}{}\n", lines::write(line));
+            text += &format!("{PREFIX}{id}: {entered}{}\n", line.write_comment());
         }
     }
     text
@@ -55,5 +56,8 @@ fn read_comment(comment: &str) -> Option<(u32, WaitingCommand)> {
     let (id, text) = comment.strip_prefix(PREFIX)?.split_once(": ")?;
     let Line::At { time, nth: None, line: Some(act) } = exact_line(text).ok()?? else { return None };
     let Line::Act(statement) = *act else { return None };
-    Some((id.parse().ok()?, WaitingCommand { statement, line: lines::read(text), entered_at: time }))
+    Some((
+        id.parse().ok()?,
+        WaitingCommand { statement, line: CommandLine::read_comment(text), entered_at: time },
+    ))
 }

@@ -60,7 +60,7 @@ impl Cluster {
         let client = self.client(id);
         let next = std::mem::replace(&mut client.next_sequence, sequence);
         client.believes = server;
-        self.invoke(id, operation);
+        self.invoke(id, operation, self.now);
         self.client(id).next_sequence = next.max(sequence + 1);
     }
 }

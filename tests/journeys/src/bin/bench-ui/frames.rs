@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 #[derive(Clone, Copy)]
 pub struct Row {
     /// The title. If it ends in `History`, the measurement is made with the History shown instead of the ring.
-    /// If it ends in `transcript`, *Commands* is open.
+    /// If it ends in `transcript`, *Commands* is open, and if in `chart`, only the clients' chart is.
     pub title: &'static str,
     /// The position of the speed slider.
     pub speed: usize,
@@ -85,7 +85,8 @@ pub fn measure_paused() {
 /// Returns the tool that `RAFTARIUM_TOOL` names, or else the costliest tool for a loaded cluster; `None` for no tool.
 fn choose_tool(row: &Row) -> Option<String> {
     let tool = if row.title.ends_with("transcript") { "Commands" } else { COSTLIEST_TOOL };
-    std::env::var("RAFTARIUM_TOOL").ok().or_else(|| (!row.setup.is_empty()).then(|| tool.into()))
+    let has_tool = !row.setup.is_empty() && !row.title.ends_with("chart");
+    std::env::var("RAFTARIUM_TOOL").ok().or_else(|| has_tool.then(|| tool.into()))
 }
 
 async fn prepare(page: &Page, row: &Row) {
@@ -103,6 +104,10 @@ async fn prepare(page: &Page, row: &Row) {
     }
     if row.title.ends_with("History") {
         page.open_history().await;
+    }
+    if row.title.ends_with("chart") {
+        page.run_palette_command("clients chart").await;
+        page.wait_until("document.querySelector('.clients-chart svg')").await;
     }
     choose_speed(page, row.speed).await;
 }

@@ -58,6 +58,14 @@ fn with_transcript(title: &'static str, last_line: &'static str) -> &'static Row
     Box::leak(Box::new(Row { title, speed: DEFAULT_SPEED, setup: setup.leak() }))
 }
 
+/// Returns a case in which 2,000 requests a second are answered for some time. Then the run goes on under the usual load.
+fn with_requests(title: &'static str, run: &'static str) -> &'static Row {
+    let prepare = ["pause", "cluster 3", "set latency=50..100us fsync=0ms", "run until leader"];
+    let requests = ["load c1 rate=2000/s mix=get:9,set:1", run];
+    let setup = [&prepare[..], &requests, &["set latency=10..15ms", LOAD, "play"]].concat();
+    Box::leak(Box::new(Row { title, speed: DEFAULT_SPEED, setup: setup.leak() }))
+}
+
 fn main() {
     let (others, words): (Vec<String>, Vec<String>) =
         std::env::args().skip(1).partition(|argument| argument.contains("://"));
@@ -67,6 +75,8 @@ fn main() {
     let long_runs = [
         with_long_logs("5 servers, logs of 100 entries", 1, 100),
         with_long_logs("5 servers, logs of 10,000 entries and 100 terms", 100, 100),
+        with_requests("1,000 requests, chart", "run 500ms"),
+        with_requests("100,000 requests, chart", "run 50s"),
         with_transcript("5 servers, load, an empty transcript", "clear"),
         with_transcript("5 servers, load, a full transcript", "pause"),
     ];

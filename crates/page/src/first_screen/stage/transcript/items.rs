@@ -2,7 +2,7 @@
 
 use crate::facts::{self, Expiry};
 use crate::first_screen::stage::answers;
-use crate::model::console::issued::{Listed, Source};
+use crate::model::console::issued::{Listed, Rank, Source};
 use crate::model::last_statement::last_event_id;
 use crate::model::page::RunPage;
 use crate::model::place::SeekTarget;
@@ -24,27 +24,54 @@ const MAX_WAITING_ITEMS: usize = 20;
 /// A place in a run. The event orders what happened at the same time.
 type Position = (Time, EventId);
 
-/// Returns all items, oldest first.
+/// Returns all items. The commands are in the order in which they were entered, even if some ran later, or still wait.
 pub(super) fn list(page: &RunPage) -> Vec<Item> {
     let playhead = (page.run.now, last_event_id(&page.run.player));
-    let is_story = notes::are_told(page);
-    // A story's later commands would give its end away.
-    let lines = Vec::from_iter(page.run.listing().list().filter(|it| !(it.is_later && is_story)));
     let mut items = Vec::new();
     let mut reached: Option<Position> = None;
-    for line in lines.iter().rev() {
-        let item = of_line(page, line);
+    for (position, item) in list_lines(page) {
         if !item.is_undone {
-            let event = item.event.unwrap_or_else(|| find_event_before(page.run, line));
-            let position = playhead.min((line.at, event));
+            let position = playhead.min(position);
             items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, position)));
             reached = reached.max(Some(position));
         }
         items.push(item);
     }
     items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, playhead)));
-    items.extend(list_waiting(page));
+    items.extend(count_waiting(page));
     items
+}
+
+/// Returns the items of all lines in the order of typing, each with the place in the run at which it was entered.
+fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
+    let is_story = notes::are_told(page);
+    // A story's later commands would give its end away.
+    let lines = Vec::from_iter(page.run.listing().list().filter(|it| !(it.is_later && is_story)));
+    let locate = |at: Time| {
+        let events = page.run.player.kept_events();
+        let before = &events[..events.partition_point(|event| event.at < at)];
+        (at, before.last().map_or(EventId(0), |event| event.id))
+    };
+    let mut queued = Vec::new();
+    for line in lines.iter().rev() {
+        queued.extend(line.queued_at.map(|at| (line.rank, locate(at), of_line(page, line))));
+    }
+    for waiting in page.run.stage.queue.commands().take(MAX_WAITING_ITEMS) {
+        let rank = Rank::of_queued(page.run.player.recording(), waiting.entered_at, waiting.line.turn);
+        queued.push((rank, locate(waiting.entered_at), of_waiting(page.run, waiting)));
+    }
+    queued.sort_by_key(|(rank, ..)| *rank);
+    let mut queued = queued.into_iter().peekable();
+    let mut merged = Vec::new();
+    for line in lines.iter().rev().filter(|line| line.queued_at.is_none()) {
+        while let Some((_, position, item)) = queued.next_if(|(rank, ..)| *rank < line.rank) {
+            merged.push((position, item));
+        }
+        let item = of_line(page, line);
+        merged.push(((line.at, item.event.unwrap_or_else(|| find_event_before(page.run, line))), item));
+    }
+    merged.extend(queued.map(|(_, position, item)| (position, item)));
+    merged
 }
 
 /// Returns the latest event before a line that has no event of its own.
@@ -54,12 +81,11 @@ fn find_event_before(run: &Run, line: &Listed) -> EventId {
     entry.map_or(EventId(0), |entry| entry.position.event)
 }
 
-/// Returns the items of the waiting commands. The count of a paste's lines comes after them all.
-fn list_waiting(page: &RunPage) -> Vec<Item> {
+/// Returns the items that count the waiting commands that aren't listed, and the lines of each paste.
+fn count_waiting(page: &RunPage) -> Vec<Item> {
     let queue = &page.run.stage.queue;
-    let mut items =
-        Vec::from_iter(queue.commands().take(MAX_WAITING_ITEMS).map(|it| of_waiting(page.run, it)));
-    let unlisted = queue.len() - items.len();
+    let mut items = Vec::new();
+    let unlisted = queue.len().saturating_sub(MAX_WAITING_ITEMS);
     if unlisted > 0 {
         let sentence = phrase!("console.waiting", n = unlisted).to_string();
         items.push(new_item(ItemKey::Unlisted, Content::Sentence(sentence)));
@@ -72,13 +98,11 @@ fn list_waiting(page: &RunPage) -> Vec<Item> {
 }
 
 /// Returns the item of a command that waits, or is among `lines`; `None` if the key names anything else.
-pub(super) fn describe_again<'a>(
-    page: &RunPage,
-    key: ItemKey,
-    lines: &mut impl Iterator<Item = Listed<'a>>,
-) -> Option<Item> {
+pub(super) fn describe_again(page: &RunPage, key: ItemKey, lines: &[Listed]) -> Option<Item> {
     match key {
-        ItemKey::Recorded(_) | ItemKey::Printed(_) => Some(of_line(page, &lines.find(|it| it.key == key)?)),
+        ItemKey::Recorded(_) | ItemKey::Printed(_) => {
+            Some(of_line(page, lines.iter().find(|it| it.key == key)?))
+        }
         ItemKey::Waiting(id) => Some(of_waiting(page.run, page.run.stage.queue.get(id)?)),
         ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
     }

@@ -9,7 +9,6 @@ use std::cmp::Reverse;
 const SYNONYMS: &[(&str, &str)] = &[
     ("back", "previous"),
     ("chaos", "random"),
-    ("chart", "figures"),
     ("course", "lesson"),
     ("disconnect", "cut"),
     ("download", "save"),

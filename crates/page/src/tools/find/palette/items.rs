@@ -81,6 +81,8 @@ fn action_item(action: &NamedAction) -> Item {
     let keys = action.keys.iter().map(|chord| label(chord)).collect();
     let hint = if action.msg == Action::Tool(ToolAction::Toggle(Pane::History)) {
         phrase!("history.hint").text()
+    } else if action.msg == Action::Tool(ToolAction::Toggle(Pane::Chart)) {
+        phrase!("clients_chart.hint").text()
     } else {
         ""
     };

@@ -1,0 +1,38 @@
+//! The state of the clients' chart.
+
+use std::rc::Rc;
+
+use crate::figures::clients::{ClientRecord, Request, TimeRange};
+use crate::raft::Time;
+use crate::recording::Frame;
+
+#[derive(Clone, Default)]
+pub struct ChartState {
+    /// The range that the visitor has chosen; `None` for the whole run. Pictures of the History use it too.
+    pub range: Option<TimeRange>,
+    /// The request whose mark was pressed last.
+    pub picked: Option<Request>,
+    /// `None` while the chart isn't shown.
+    pub scene: Option<Rc<ChartScene>>,
+    /// The real microseconds since `scene` was made.
+    pub age: f64,
+}
+
+/// What the chart is drawn from. The `Rc` around it changes only if the picture may have.
+pub struct ChartScene {
+    pub record: ClientRecord,
+    pub range: Option<TimeRange>,
+    pub picked: Option<Request>,
+    pub playhead: Time,
+    pub frame: Rc<Frame>,
+    /// The number of commands in the page's queue.
+    pub waiting_commands: usize,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChartAction {
+    /// Shows and sums up only a range, or with `None` the whole run.
+    ChooseRange(Option<TimeRange>),
+    /// Goes to the end of a request, and explains it.
+    Pick(Request),
+}

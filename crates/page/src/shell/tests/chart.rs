@@ -1,0 +1,104 @@
+//! The clients' chart, and the honest times of *Commands*.
+
+use super::terminal::{enter_all, five_servers};
+use super::*;
+use crate::figures::clients::{Summary, TimeRange};
+use crate::model::action::{OpenAction, SeekAction, ToolAction};
+use crate::model::chart::ChartAction;
+use crate::model::compare_runs::{CompareAction, ComparedView};
+use crate::model::layout::{Picture, Tool};
+use crate::model::panes::Pane;
+use crate::raft::Micros;
+use crate::tools::{chart, history};
+
+const DEAD: [&str; 3] = ["kill S1", "kill S2", "kill S3"];
+
+fn summarize(model: &Model) -> Summary {
+    let scene = model.run().chart.scene.as_ref().expect("the chart is shown");
+    scene.record.summarize(scene.range.unwrap_or(TimeRange::up_to(scene.record.until())))
+}
+
+fn list_commands(model: &Model) -> Vec<&str> {
+    model.run().transcript.items.iter().filter_map(|item| Some(item.answer()?.command.as_str())).collect()
+}
+
+#[test]
+fn a_write_that_waits_in_the_page_keeps_its_place_and_its_time() {
+    let mut model = five_servers();
+    update(&mut model, ToolAction::Toggle(Pane::Chart));
+    let lines = ["kill S1", "kill S2", "status", "SET k v", "kill S3", "remove S3", "run 10s"];
+    enter_all(&mut model, &lines);
+    assert_eq!(list_commands(&model), lines);
+    let waiting = summarize(&model);
+    assert_eq!((waiting.waiting, waiting.slowest), (1, Some(Micros::millis(10_000))));
+
+    enter_all(&mut model, &["start S1", "run 1s"]);
+    assert_eq!(list_commands(&model), [&lines[..], &["start S1", "run 1s"]].concat());
+    let answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
+    let times = Vec::from_iter(answers.map(|answer| answer.took.as_str()).filter(|took| !took.is_empty()));
+    assert!(times.len() == 2 && times.iter().all(|took| took.starts_with("10.")), "{times:?}");
+    let answered = summarize(&model);
+    assert_eq!((answered.answered, answered.waiting, answered.outages), (1, 0, 1));
+    assert!(answered.slowest > waiting.slowest && answered.longest_time_unsaved() > Micros::millis(10_000));
+}
+
+#[test]
+fn the_order_of_typing_is_stored() {
+    let model = super::specimens::open("turns.raft", super::specimens::specimen("whole/turns.raft"));
+    assert_eq!(list_commands(&model), ["kill S1", "kill S2", "SET k v", "kill S3", "start S1", "start S2"]);
+}
+
+#[test]
+fn a_mark_leads_to_its_request_and_the_chart_keeps_the_future() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["load c7 rate=5/s mix=set:1", "run 1s", "kill S1", "run 2s"]);
+    update(&mut model, ToolAction::Toggle(Pane::Chart));
+    let before = summarize(&model);
+    let slow = chart::list_notable(&chart::collect_record(&model.run_page()), before.range)[0];
+    update(&mut model, ChartAction::Pick(slow));
+    assert_eq!((model.run().now, model.place.screen.tool()), (slow.time().to, Some(Tool::Why)));
+    let text = &model.run().explanation.as_ref().unwrap().request;
+    assert!(text.contains("c7 entered SET") && text.contains("leader S1 crashed"), "{text}");
+    assert_eq!(summarize(&model), before);
+}
+
+#[test]
+fn a_range_applies_to_the_chart_and_to_the_picture_of_the_history() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["SET early 1", "run 1s"]);
+    let from = model.run().now;
+    enter_all(&mut model, &["DEL middle", "run 1s", "SET late 1", "run 1s"]);
+    update(&mut model, ToolAction::Toggle(Pane::History));
+    update(&mut model, ToolAction::Toggle(Pane::Chart));
+    assert_eq!((model.page().layout().picture, summarize(&model).answered), (Picture::Chart, 3));
+    update(&mut model, ChartAction::ChooseRange(Some(TimeRange { from, to: from + Micros::millis(500) })));
+    assert_eq!(summarize(&model).answered, 1);
+    let marks = history::draw(&model.run_page(), false).unwrap().marks;
+    assert_eq!(
+        [": SET early", ": DEL middle", "late"].map(|text| marks.replace("translate", "").contains(text)),
+        [false, true, false]
+    );
+}
+
+#[test]
+fn a_demo_can_show_the_chart_without_giving_its_end_away() {
+    let script = "# Subject 2: chart\ncluster 3\nload c1 rate=2/s\nnote \"One\"\nrun 1200ms\nnote \"Two\"\nrun 2s\nnote \"Three\"\n";
+    let mut model = new_model();
+    update(&mut model, OpenAction::File { name: "demo.raft".into(), text: Ok(script.into()) });
+    assert!(!model.page().shows_chart());
+    update(&mut model, SeekAction::Latest);
+    assert_eq!(summarize(&model).answered, 6);
+    update(&mut model, SeekAction::ToTime(Time(1_200_000)));
+    assert_eq!(summarize(&model).answered, 2);
+}
+
+#[test]
+fn a_comparison_counts_a_request_that_the_page_could_not_send() {
+    let mut model = five_servers();
+    enter_all(&mut model, &[&DEAD[..], &["SET k v", "run 2s"]].concat());
+    update(&mut model, ToolAction::Toggle(Pane::Chart));
+    update(&mut model, CompareAction::With("set prevote=on".into()));
+    let both = model.run().run_comparison.as_ref().unwrap();
+    assert_eq!(both.view, ComparedView::Results);
+    assert!(both.comparison.table().contains(&("operations still waiting", "1".into(), "1".into())));
+}
