@@ -120,7 +120,7 @@ pub enum Command {
     Shortcut(UserAction),
     /// The statements that fix a problem. *Why?* closes, and the run plays on.
     Remedy(Vec<Statement>),
-    /// The statements that start a fault that comes and goes. The run plays on in real time.
+    /// The statements that start a fault that comes and goes. The run plays on in real time, with the clients' chart.
     InRealTime(Vec<Statement>),
     /// One of the three buttons under the ring. The run plays on.
     Button(story::Action),

@@ -12,6 +12,7 @@ use crate::model::context::{Context, Request};
 use crate::model::layout::{Section, Tool};
 use crate::model::msg::Effect;
 use crate::model::page::Page;
+use crate::model::panes::Pane;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::stage::{Mistake, SkipTarget, Stage};
@@ -101,6 +102,14 @@ fn run_shortcut(run: &mut Run, role: &mut Role, cx: &mut Context, action: UserAc
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
     commands::press(run, role, cx, statements);
+    // The chart shows what a fault costs the clients. With a rule off, the harm shows in the logs instead.
+    if !run.frame.cluster.rules.are_modified() {
+        cx.screen.open.set(Pane::Chart, true);
+    }
+    // On a small screen, the tool would cover the picture.
+    if cx.surface.is_small {
+        cx.screen.close_if_open(Tool::Settings);
+    }
     run.playback.choose_speed(REAL_TIME);
     run.playback.play();
 }

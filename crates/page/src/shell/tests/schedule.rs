@@ -6,6 +6,7 @@ use crate::examples::scenarios::SCENARIOS;
 use crate::first_screen::stage::{answers, faults, network, schedule};
 use crate::model::action::{Action, Command};
 use crate::model::palette::items::Palette;
+use crate::model::panes::Pane;
 use crate::page_fixture;
 use crate::raft::Micros;
 use crate::recording::{Player, Recording};
@@ -42,6 +43,7 @@ fn one_press_brings_a_load_and_a_fault_within_seconds_and_another_mends_it() {
         model.with_run(|run, _, _| run.playback.reduced_motion = has_reduced_motion);
         press(&mut model, "Random faults", "Crashes and splits");
         assert_eq!(list_chips(&model), ["Random faults"]);
+        assert!(model.place.screen.open.has(Pane::Chart));
         watch(&mut model, 2);
         assert!(is_damaged(&model) && model.run().frame.cluster.clients.len() == 3);
         press(&mut model, "Random faults", "Off");
@@ -55,6 +57,7 @@ fn with_a_rule_off_random_faults_stop_at_the_first_harm() {
     update(&mut model, Command::Typed("break majority-elects".into()));
     press(&mut model, "Random faults", "Only splits");
     watch(&mut model, 10);
+    assert!(!model.place.screen.open.has(Pane::Chart));
     let run = model.run();
     let harm = run.frame.violations.first().expect("a minority has elected a leader").event;
     assert!(!run.playback.playing && run.frame.event.as_ref().is_some_and(|event| event.id == harm));
