@@ -3,7 +3,7 @@
 use raftarium_analysis::fuzz::{FuzzRun, Plan};
 
 /// The result of [`digest`]. It changes with the core and the generator; a failing test prints the new value.
-pub const EXPECTED: u64 = 13_590_306_459_128_194_665;
+pub const EXPECTED: u64 = 2_805_931_919_333_285_591;
 
 /// Plays 100 seeds and hashes their timed statements, rule counts and verdicts.
 pub fn digest() -> u64 {

@@ -258,8 +258,12 @@ impl Writer<'_> {
                 DeniesVoteAsLeader { candidate: to }
             }
             Note::VoteDenied { to, pre, why, .. } => DeniesVote { candidate: to, is_pre: pre, why },
+            // A server that reads its inbox can count a vote, and win or lose, within one event.
             Note::VoteCounted { from, votes, needed, pre: false }
-                if from != id && votes < needed && self.shows_contest(id) =>
+                if from != id
+                    && votes < needed
+                    && self.shows_contest(id)
+                    && is_candidate(self.cluster, id) =>
             {
                 LacksVotes { votes, needed }
             }
@@ -328,6 +332,10 @@ fn read_heartbeats(step: &Step) -> Option<Claim> {
 fn sets_travel_time(statement: &Statement, event: &Event) -> bool {
     matches!(statement, Statement::Delay(Pattern::Number(_), _))
         && event.handled.as_ref().is_some_and(|packet| packet.sent_at == event.at)
+}
+
+fn is_candidate(cluster: &Cluster, id: ServerId) -> bool {
+    cluster.machines[&id].host.as_ref().is_some_and(|host| matches!(host.server.role, Role::Candidate { .. }))
 }
 
 /// Returns whether a script's statement gets a caption. One like `kill` gets none, because its effect is drawn anyway.

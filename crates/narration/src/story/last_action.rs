@@ -84,7 +84,8 @@ impl<'a> LastAction<'a> {
             let before = &statements[position + 1..];
             let is_by_user = !is_automatic(cluster, at, statement, before);
             is_by_user.then(|| {
-                let kind = classify(cluster, at, statement, before);
+                let kind =
+                    classify(cluster, at, statement, before).filter(|kind| !is_overtaken(cluster, at, kind));
                 LastAction {
                     at,
                     kind: kind.unwrap_or_else(|| {
@@ -167,6 +168,13 @@ fn places_new_server(at: Time, statement: &Statement, before: History) -> bool {
         other => matches!(other, Statement::Partition(_)),
     };
     names_it && first_cut(before).is_some()
+}
+
+/// Returns whether an action broke or mended something, and a fault that comes and goes may have undone that since.
+fn is_overtaken(cluster: &Cluster, at: Time, kind: &ActionKind) -> bool {
+    use ActionKind::{Cut, Heal, Resume, Start, Stop};
+    matches!(kind, Stop(_) | Start(_) | Resume(_) | Cut(_) | Heal { .. })
+        && cluster.schedule().is_some_and(|schedule| schedule.has_acted_since(at))
 }
 
 /// Returns the kind of a statement that has a card of its own.

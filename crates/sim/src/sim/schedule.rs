@@ -36,6 +36,7 @@ impl Schedule {
             crashed: BTreeSet::new(),
             due: None,
             cause: EventId(0),
+            acted_at: None,
         }
     }
 
@@ -45,6 +46,11 @@ impl Schedule {
         let rolling = self.rolling.is_some().then_some(Statement::RollingRestart(None));
         let random = self.random.is_some().then_some(Statement::RandomFaults(None));
         [flaps, rolling, random].into_iter().flatten().collect()
+    }
+
+    /// Returns whether the schedule has broken or mended anything at this time or later.
+    pub fn has_acted_since(&self, time: Time) -> bool {
+        self.acted_at >= Some(time)
     }
 
     /// Returns whether the schedule has cut any link that is still cut.
@@ -232,6 +238,7 @@ impl Cluster {
             schedule.record_step(&statement, self);
             if result.is_ok() {
                 trigger = Trigger::Act(Arc::new(statement));
+                schedule.acted_at = Some(self.now);
             }
         }
         self.end_event(Some(schedule.cause), trigger);

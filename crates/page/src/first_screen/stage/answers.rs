@@ -10,7 +10,7 @@ use crate::model::activity::Role;
 use crate::model::console::answer::{describe_watch, list_changes};
 use crate::model::console::issued::{Listed, RecordedLine, Source};
 use crate::model::console::line::{CommandReply, Unrecorded};
-use crate::model::console::spelling::print_operation;
+use crate::model::console::spelling::{self, print_operation};
 use crate::model::demo::Mark;
 use crate::model::page::RunPage;
 use crate::model::queue::Waiting;
@@ -137,7 +137,7 @@ fn print_statement(statement: &Statement) -> String {
             &shown::command(&operation.command),
             1,
         ),
-        other => shown::line(&other.to_string()),
+        other => shown::line(&spelling::print(other)),
     }
 }
 

@@ -4,6 +4,7 @@ use std::mem::discriminant;
 
 use crate::model::lesson::requests::names_client;
 use crate::raft::ServerId;
+use crate::script::presets::LIKE_ETCD;
 use crate::script::{self, Line, paste};
 use crate::sim::statement::{Operation, ReadMode, Statement};
 
@@ -11,6 +12,7 @@ use crate::sim::statement::{Operation, ReadMode, Statement};
 pub fn print(statement: &Statement) -> String {
     match statement {
         Statement::Ask { operation, .. } => print_operation(operation),
+        Statement::Set(settings) if *settings == LIKE_ETCD => "like etcd".into(),
         other => other.to_string(),
     }
 }

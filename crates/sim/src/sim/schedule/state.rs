@@ -27,6 +27,8 @@ pub struct Schedule {
     pub(super) due: Option<Statement>,
     /// The event of the statement that has started or stopped the fault which acted last.
     pub(super) cause: EventId,
+    /// When it last ran a statement; `None` if it hasn't yet.
+    pub(super) acted_at: Option<Time>,
 }
 
 /// The state of one flapping direction.
