@@ -88,7 +88,8 @@ impl Schedule {
 
     /// Returns the next statement that brings the cluster closer to what the faults want; `None` if it is there.
     fn find_step(&self, cluster: &Cluster) -> Option<Statement> {
-        self.find_server_step(cluster).or_else(|| self.find_link_step(cluster))
+        let snapshot = || self.random.as_ref()?.to_compact.first().copied().map(Statement::Snapshot);
+        self.find_server_step(cluster).or_else(|| self.find_link_step(cluster)).or_else(snapshot)
     }
 
     fn find_server_step(&self, cluster: &Cluster) -> Option<Statement> {
@@ -125,6 +126,9 @@ impl Schedule {
         match statement {
             Statement::Kill(id) => _ = self.crashed.insert(*id),
             Statement::Start(id) => _ = self.crashed.remove(id),
+            Statement::Snapshot(id) => {
+                self.random.iter_mut().for_each(|random| _ = random.to_compact.remove(id))
+            }
             Statement::Cut(ends) => self.cut.extend(ends.directions()),
             Statement::Partition(_) => self.cut = cluster.network.cuts().collect(),
             _ => self.cut.retain(|(from, to)| cluster.network.is_cut(*from, *to)),
@@ -260,9 +264,9 @@ impl Statement {
             Statement::RollingRestart(Some(plan)) if plan.hands_over => &["kill", "start", "transfer"],
             Statement::RollingRestart(Some(_)) => &["kill", "start"],
             Statement::RandomFaults(Some(faults)) => match faults.kinds {
-                FaultKinds::Crashes => &["kill", "start"],
-                FaultKinds::Splits => &["partition", "cut", "heal"],
-                FaultKinds::Both => &["kill", "start", "partition", "cut", "heal"],
+                FaultKinds::Crashes => &["kill", "start", "snapshot"],
+                FaultKinds::Splits => &["partition", "cut", "heal", "snapshot"],
+                FaultKinds::Both => &["kill", "start", "partition", "cut", "heal", "snapshot"],
             },
             _ => &[],
         }

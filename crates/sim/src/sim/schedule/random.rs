@@ -9,12 +9,16 @@ use super::state::RandomRounds;
 use super::{FaultKinds, RandomFaults, Schedule, list_cuts_between};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
 use crate::sim::rng::RandomStream;
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::Refused;
 
 /// One fault in this many leaves no majority.
 const FAULTS_PER_OUTAGE: u64 = 6;
+/// A server with more applied entries in its log takes a snapshot when a fault ends. A restart applies the whole log again,
+/// so a long run would otherwise take quadratic time.
+const MAX_APPLIED_ENTRIES: u64 = 500;
 
 impl RandomRounds {
     /// Ends the present fault, or begins the next one. `crashed` has the servers that the schedule keeps down.
@@ -25,7 +29,10 @@ impl RandomRounds {
         self.sides = None;
         self.cut.clear();
         self.is_calm = !self.is_calm;
-        if !self.is_calm {
+        if self.is_calm {
+            let long = cluster.machines.iter().filter(|(_, machine)| has_long_log(machine));
+            self.to_compact = long.map(|(id, _)| *id).collect();
+        } else {
             self.draw_fault(cluster, crashed, stream);
         }
     }
@@ -63,6 +70,11 @@ impl RandomRounds {
     }
 }
 
+fn has_long_log(machine: &Machine) -> bool {
+    let applied = machine.host.as_ref().map_or(0, |host| host.store.applied());
+    applied > machine.log().prefix.index.0 + MAX_APPLIED_ENTRIES
+}
+
 impl Schedule {
     /// Returns the options of the random faults; `None` if they are off.
     pub fn random_faults(&self) -> Option<RandomFaults> {
@@ -86,6 +98,7 @@ impl Cluster {
                 down: BTreeSet::new(),
                 sides: None,
                 cut: BTreeSet::new(),
+                to_compact: BTreeSet::new(),
             });
             Ok(())
         })

@@ -55,6 +55,8 @@ pub(super) struct RandomRounds {
     pub(super) sides: Option<Vec<Vec<ServerId>>>,
     /// The directions that the present split keeps cut.
     pub(super) cut: BTreeSet<Direction>,
+    /// The servers that are to take a snapshot now.
+    pub(super) to_compact: BTreeSet<ServerId>,
 }
 
 /// The state of a rolling restart.

@@ -142,6 +142,14 @@ fn a_stored_run_meets_the_same_faults() {
 }
 
 #[test]
+fn random_faults_compact_a_long_log_so_that_restarts_stay_cheap() {
+    let logs = "given S1 log=1*600 commit=600\ngiven S2 log=1*600 commit=600\ngiven S3 log=1*600 commit=400";
+    let steps = steps_of(&format!("set timers=off\n{logs}\nrandom-faults split\nrun 10s"));
+    let snapshots = Vec::from_iter(steps.iter().filter_map(|step| Some(step.split_once(" snapshot ")?.1)));
+    assert_eq!(snapshots, ["S1", "S2"]);
+}
+
+#[test]
 fn the_schedule_does_not_grow_in_an_hour() {
     let player = play("cluster 5\nset timers=off\nrandom-faults\nrun 3600s");
     assert!((1_800..3_600).contains(&player.events().len()), "{}", player.events().len());
