@@ -337,7 +337,9 @@ fn overview(page: &RunPage, send: &Callback<Msg>) -> Html {
         let mut buttons = Vec::new();
         for command in commands {
             let line = command.replace(['[', ']'], "");
-            if page.policy().allows_script(&line) {
+            // A task with limits has its own topics.
+            let is_off_topic = line.starts_with("help") && page.policy().has_task_limits();
+            if page.policy().allows_script(&line) && !is_off_topic {
                 buttons.push(example(&line, command, "0", send));
             }
         }
