@@ -7,6 +7,7 @@ pub(crate) mod article;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
 mod double_press;
+pub(crate) mod dropped_files;
 pub(crate) mod fetching;
 pub(crate) mod files;
 pub(crate) mod focus;
@@ -250,7 +251,9 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
         | Effect::FetchRun(_)
         | Effect::DeleteRun(_)
         | Effect::TrashRun { .. }
-        | Effect::Learn(LessonEffect::SaveProgress(_)) => send_all(run_effect(&Local, model, &effect), send),
+        | Effect::Learn(
+            LessonEffect::SaveProgress(_) | LessonEffect::LoadStudent(_) | LessonEffect::SaveIdentity(_),
+        ) => send_all(run_effect(&Local, model, &effect), send),
         Effect::SavePanes => {
             save_setting(PANES_KEY, &model.page().screen.panes_to_save(model.page().surface).write())
         }
@@ -481,16 +484,14 @@ fn copy_text(text: &str, send: &Callback<Msg>) {
     clipboard::copy(text, move |done| send.emit(Msg::Reply(Ticket::Page, Reply::Copied(done))));
 }
 
-/// Opens a file that is dropped anywhere on the page.
+/// Opens the files that are dropped anywhere on the page.
 fn listen_for_dropped_files(send: &Callback<Msg>) -> [EventListener; 2] {
     let send = send.clone();
     let dropped = move |event: &Event| {
         event.prevent_default();
         let files =
             event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer).and_then(|data| data.files());
-        if let Some(file) = files.and_then(|files| files.item(0)) {
-            run_files::import(file, Ticket::Page, send.clone());
-        }
+        files.iter().for_each(|files| dropped_files::open(files, send.clone()));
     };
     [on_window("dragover", |event| event.prevent_default()), on_window("drop", dropped)]
 }

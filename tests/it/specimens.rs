@@ -175,7 +175,8 @@ fn a_class_of_616182f5_keeps_its_marks() {
     let temporary = tempfile::tempdir().expect("a folder");
     let saved = temporary.path().join("marks.csv");
     let class = folder().join("616182f5/class.csv");
-    raftarium(&["verify", class.to_str().expect("a name"), "--marks", saved.to_str().expect("a name")], "");
+    let arguments = ["verify", class.to_str().expect("a name"), "--marks", saved.to_str().expect("a name")];
+    raftarium(&[&arguments[..], &["--student-column", "Name", "--student-column", "Email"]].concat(), "");
     let today = fs::read_to_string(saved).expect("the marks");
     let earlier = fs::read_to_string(folder().join("616182f5/marks.csv")).expect("a specimen");
     assert_eq!(today.lines().count(), earlier.lines().count(), "{today}");
@@ -184,6 +185,19 @@ fn a_class_of_616182f5_keeps_its_marks() {
         let (marks, _) = earlier_row.rsplit_once(',').expect("several columns");
         assert!(row.starts_with(marks), "{row}");
     }
+}
+
+#[test]
+fn hand_ins_keep_their_students_and_their_solutions() {
+    let temporary = tempfile::tempdir().expect("a folder");
+    let saved = temporary.path().join("marks.csv");
+    let hand_ins = fs::read_to_string(folder().join("hand-ins.txt")).expect("a specimen");
+    assert!(
+        raftarium(&["verify", "-", "--marks", saved.to_str().expect("a name")], hand_ins).status.success()
+    );
+    let marks = fs::read_to_string(saved).expect("the marks");
+    let rows: Vec<Vec<&str>> = marks.lines().skip(1).map(|row| row.split(',').take(3).collect()).collect();
+    assert_eq!(rows, [["José Ruiz", "1", "1"], ["Wei Wang", "1", "0"], ["Wei Wang", "0", "1"]]);
 }
 
 #[test]

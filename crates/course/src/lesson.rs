@@ -13,6 +13,7 @@ pub mod code;
 mod conversion;
 pub mod data;
 pub mod describe;
+pub mod hand_in;
 pub mod html;
 pub mod marks;
 pub mod means;

@@ -64,7 +64,8 @@ fn is_known(route: &Route, index: &Index) -> bool {
         Target::Round(source) => !matches!(source, Source::Unknown(_)),
         Target::Scenario(id) => Scenario::find_by_id(id).is_some(),
         Target::Lesson { link, homework } => {
-            is_listed(link, index) && homework.iter().all(|id| is_listed(&Link::challenge(id), index))
+            is_listed(link, index)
+                && homework.challenges.iter().all(|id| is_listed(&Link::challenge(id), index))
         }
         Target::Plan { plan, step } => {
             plan.is_ok() && step.as_ref().is_none_or(|link| is_listed(link, index))

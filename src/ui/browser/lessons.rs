@@ -22,8 +22,8 @@ pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
                 send.emit(Msg::Reply(Ticket::Page, Reply::CourseFile { file, text }));
             });
         }
-        // `browser::run` passes this one to the storage.
-        LessonEffect::SaveProgress(_) => {}
+        // `browser::run` passes these to the storage.
+        LessonEffect::SaveProgress(_) | LessonEffect::LoadStudent(_) | LessonEffect::SaveIdentity(_) => {}
     }
 }
 
@@ -32,6 +32,11 @@ pub fn read_file(file: File, send: Callback<Msg>) {
     spawn_local(async move {
         send.emit(Msg::Reply(Ticket::Page, Reply::ProgressFile(read(&file).await)));
     });
+}
+
+/// Returns a random number for the browser's mark. It only has to differ from those of a few namesakes.
+pub(crate) fn draw_random_number() -> u64 {
+    (js_sys::Math::random() * js_sys::Number::MAX_SAFE_INTEGER) as u64
 }
 
 /// Returns the local date, in days since 1970.

@@ -1,9 +1,12 @@
 //! `raftarium verify CODE…`: replays an attempt at a challenge, and reports whether it reached the goal.
 
+use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::rc::Rc;
 
 use clap::Args;
+use indicatif::{ProgressBar, ProgressStyle};
 
 use super::destination::{Destination, Guard};
 use super::file;
@@ -12,18 +15,20 @@ use super::output::Output;
 use crate::lesson::Challenge;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::marks::{Column, Concern, Difference, Marks, Roster, check_saved_list, choose_columns};
-use crate::lesson::pasted::{Author, Class, Submission, group_identical, read_class};
-use crate::lesson::verdict::{Confirmed, verify_code};
+use crate::lesson::marks::{
+    Choices, Difference, Judgement, Marks, Namesakes, Roster, check_saved_list, choose_columns,
+    escape_formulas, find_column,
+};
+use crate::lesson::pasted::{Class, Flaw, MAX_SOURCE_BYTES, Refusal, Source};
 use crate::script::error::escaped;
+use crate::script::plain_text::NotText;
 
-/// The maximum size of a file of codes.
-const MAX_BYTES: usize = 16 << 20;
+const BAR_STYLE: &str = "{bar:32} {human_pos} of {human_len} codes";
 
 /// The arguments of `raftarium verify`.
 #[derive(Debug, Args)]
 pub struct Verify {
-    /// The result codes, or files with any number of them; `-` is the standard input.
+    /// Hand-ins or result codes, or files with any number of them, such as mails or a form's export; `-` is the standard input.
     #[arg(required = true, value_name = "CODE")]
     codes: Vec<String>,
     /// Challenges of your own: a folder of lessons, in place of the course's.
@@ -35,10 +40,12 @@ pub struct Verify {
     /// The columns of the marks: a homework's link, or challenges with commas between them.
     #[arg(long, value_name = "LINK", requires = "marks")]
     homework: Option<String>,
-    /// A column that identifies a student in the marks: its title, or its number in a table without a heading. Can be repeated.
-    /// By default, these are the names, addresses and student numbers.
-    #[arg(long, value_name = "COLUMN", requires = "marks")]
+    /// A column that identifies a student, in a table of codes without a name: its title or its number. Can be repeated.
+    #[arg(long, value_name = "COLUMN")]
     student_column: Vec<String>,
+    /// Counts the hand-ins with this name as one student, although they come from different browsers. Can be repeated.
+    #[arg(long, value_name = "NAME")]
+    join: Vec<String>,
     /// Let --marks replace a file that isn't an earlier list of marks, or a list to which you have added columns.
     #[arg(long, requires = "marks")]
     force: bool,
@@ -46,62 +53,127 @@ pub struct Verify {
 
 /// Verifies all codes, one line each.
 pub fn verify(arguments: &Verify) -> ExitCode {
-    let texts = match read_challenges(arguments.lessons.as_deref()) {
-        Ok(texts) => texts,
-        Err(why) => {
-            eprintln!("{why}");
-            return ExitCode::from(2);
-        }
-    };
-    let (course, _) = Course::read(&texts, &Files::new());
-    let mut output = Output::new();
-    let (mut is_fine, mut is_decided) = (true, true);
-    let mut codes = Vec::new();
-    let mut authors = Vec::new();
-    for argument in &arguments.codes {
-        match codes_in(argument) {
-            Ok(class) => {
-                is_decided &= class.unclear.is_empty();
-                codes.extend(class.submissions);
-                authors.extend(class.authors);
-            }
-            Err(why) => {
-                eprintln!("{}: {why}", escaped(argument));
-                return ExitCode::from(2);
-            }
-        }
-    }
-    let plan = |path| MarksFile::plan(path, arguments, &course, &texts, &codes, &authors);
-    let Ok(marks) = arguments.marks.as_deref().map(plan).transpose().map_err(|why| eprintln!("{why}")) else {
-        return ExitCode::from(2);
-    };
-    let mut verdicts = Vec::new();
-    for Submission { label, code } in &codes {
-        let who = if label.is_empty() { String::new() } else { format!(" [{}]", escaped(label)) };
-        let verdict = verify_code(course.editions(), code);
-        match &verdict {
-            Ok(confirmed) => output.line(format!("{confirmed}{who}")),
-            Err(VerifyError::Failed(why)) => {
-                is_fine = false;
-                output.line(format!("refused: {why}{who}"));
-            }
-            Err(VerifyError::OtherVersion(why)) => {
-                is_decided = false;
-                output.line(format!("{why}{who}"));
-            }
-        }
-        verdicts.push(verdict);
-    }
-    report_identical(&codes);
-    let concerns = report_concerns(&course, &codes, &verdicts);
-    if let Some(Err(why)) = marks.map(|marks| marks.save(&codes, &authors, &verdicts, &concerns)) {
+    ExitCode::from(verify_class(arguments).unwrap_or_else(|why| {
         eprintln!("{why}");
-        return ExitCode::from(2);
+        2
+    }))
+}
+
+/// Returns the exit status, or what is wrong with the arguments.
+fn verify_class(arguments: &Verify) -> Result<u8, String> {
+    let texts = read_challenges(arguments.lessons.as_deref())?;
+    let (course, _) = Course::read(&texts, &Files::new());
+    let sources: Vec<Source> = arguments.codes.iter().map(|it| read_source(it)).collect::<Result<_, _>>()?;
+    let class = Class::read(&sources).map_err(|refusal| describe_refusal(&refusal))?;
+    for (place, text) in &class.skipped {
+        eprintln!(
+            "note: skipped {}, which has no code: {}",
+            escaped(&place.describe().to_string()),
+            escaped(text)
+        );
     }
-    ExitCode::from(match (is_fine, is_decided) {
-        (false, _) => 1,
-        (true, false) => 3,
-        (true, true) => 0,
+    let roster = make_roster(&class, arguments)?;
+    let plan = |path| MarksFile::plan(path, arguments, &course, &texts, &class, &roster);
+    let marks = arguments.marks.as_deref().map(plan).transpose()?;
+    let judgements = judge_all(&course, &class, &roster);
+    let judgements: Vec<&Judgement> = judgements.iter().map(|judgement| &**judgement).collect();
+    report_identical(&class, &roster, &judgements);
+    report_concerns(&class, &roster, &judgements);
+    if let Some(file) = marks {
+        file.save(&Marks::new(&file.columns, &class, &roster, &judgements))?;
+    }
+    let errors = || judgements.iter().filter_map(|judgement| judgement.verdict.as_ref().err());
+    let is_refused = errors().any(|error| matches!(error, VerifyError::Failed(_)));
+    Ok(match errors().next() {
+        None => 0,
+        Some(_) if is_refused => 1,
+        Some(_) => 3,
+    })
+}
+
+/// Returns an argument's text, or that of the file that it names. A hand-in needs no valid UTF-8 around it.
+fn read_source(argument: &str) -> Result<Source, String> {
+    let path = Path::new(argument);
+    if argument != "-" && !path.is_file() {
+        return Ok(Source::pasted(argument.into()));
+    }
+    let bytes =
+        file::read_bytes(path, MAX_SOURCE_BYTES).map_err(|why| format!("{}: {why}", escaped(argument)))?;
+    let (text, is_damaged) = file::decode(&bytes);
+    Ok(Source { name: if argument == "-" { String::new() } else { argument.into() }, text, is_damaged })
+}
+
+fn describe_refusal(refusal: &Refusal) -> String {
+    let Refusal { place, flaw } = refusal;
+    let name = if place.source.is_empty() { "-" } else { &place.source };
+    escaped(&match *flaw {
+        Flaw::NotText { has_nul } => format!("{name}: {}", NotText { line: place.line, has_nul }),
+        Flaw::UnpairedQuote | Flaw::Misaligned | Flaw::TooWide(_) => refusal.describe().to_string(),
+    })
+}
+
+/// Returns the students, or which option names nothing.
+fn make_roster(class: &Class, arguments: &Verify) -> Result<Roster, String> {
+    let choices = Choices { columns: arguments.student_column.clone(), joined: arguments.join.clone() };
+    let roster = Roster::new(class, &choices);
+    // An export that has only hand-ins needs no columns.
+    let is_unknown =
+        |name: &&String| !roster.columns.is_empty() && find_column(&roster.columns, name).is_none();
+    if let Some(unknown) = choices.columns.iter().find(is_unknown) {
+        let columns = list_columns(&roster);
+        return Err(format!(
+            "--student-column: no column “{}” has any text. The columns are:{columns}",
+            escaped(unknown)
+        ));
+    }
+    match choices.joined.iter().find(|name| !roster.has_namesakes(name)) {
+        Some(name) if !roster.needs_choice => {
+            Err(format!("--join: no two rows have the name “{}”", escaped(name)))
+        }
+        Some(_) | None => Ok(roster),
+    }
+}
+
+/// Returns a line for each column, with the number of students that it would give.
+fn list_columns(roster: &Roster) -> String {
+    roster.columns.iter().map(|column| format!("\n  {}", escaped(&column.describe()))).collect()
+}
+
+/// Replays each submission and prints its verdict. A terminal also gets a count.
+fn judge_all(course: &Course, class: &Class, roster: &Roster) -> Vec<Rc<Judgement>> {
+    let sheets = course.challenges.iter().chain(&course.earlier_editions);
+    let editions: Vec<_> = sheets.map(|sheet| (&sheet.challenge, &sheet.task.means)).collect();
+    let style = ProgressStyle::with_template(BAR_STYLE).expect("the template is valid");
+    let bar = ProgressBar::new(class.submissions.len() as u64).with_style(style);
+    let shares_terminal = stdout().is_terminal();
+    let mut output = Output::new();
+    let mut judgements: Vec<Rc<Judgement>> = Vec::new();
+    for (position, original) in class.list_originals().into_iter().enumerate() {
+        let known = judgements.get(original).cloned();
+        let judgement =
+            known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, &class.submissions[position])));
+        let line = describe_verdict(&judgement, roster.get_name(position));
+        if shares_terminal {
+            bar.suspend(|| {
+                output.line(line);
+                output.flush();
+            });
+        } else {
+            output.line(line);
+        }
+        bar.inc(1);
+        judgements.push(judgement);
+    }
+    bar.finish_and_clear();
+    judgements
+}
+
+fn describe_verdict(judgement: &Judgement, name: &str) -> String {
+    let who = if name.is_empty() { String::new() } else { escape_formulas(&format!(" [{name}]")) };
+    escaped(&match &judgement.verdict {
+        Ok(confirmed) => format!("{confirmed}{who}"),
+        Err(VerifyError::Failed(why)) => format!("refused: {why}{who}"),
+        Err(VerifyError::OtherVersion(why)) => format!("{why}{who}"),
     })
 }
 
@@ -109,7 +181,6 @@ pub fn verify(arguments: &Verify) -> ExitCode {
 struct MarksFile<'a> {
     destination: Destination,
     columns: Vec<&'a Challenge>,
-    roster: Roster,
 }
 
 impl<'a> MarksFile<'a> {
@@ -118,47 +189,40 @@ impl<'a> MarksFile<'a> {
         arguments: &Verify,
         course: &'a Course,
         texts: &Files,
-        codes: &[Submission],
-        authors: &[Author],
+        class: &Class,
+        roster: &Roster,
     ) -> Result<MarksFile<'a>, String> {
-        let editions: Vec<_> = course.editions().collect();
-        let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), codes)?;
-        let mut roster = Roster::new(&editions, codes, authors);
-        if !arguments.student_column.is_empty()
-            && let Err(unknown) = roster.tick(&arguments.student_column)
-        {
-            let known = list_titles(roster.list_columns().iter());
+        if roster.needs_choice {
             return Err(format!(
-                "--student-column: no column “{}” has any text; the columns are: {known}",
-                escaped(unknown)
+                "Which columns identify a student? Give --student-column for each. On its own, each column would give:{}",
+                list_columns(roster)
             ));
         }
+        let editions: Vec<_> = course.editions().collect();
+        let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), class)?;
         let lessons = arguments.lessons.iter().flat_map(|folder| texts.keys().map(|name| folder.join(name)));
         let mut guard = Guard::new(arguments.codes.iter().map(PathBuf::from).chain(lessons), arguments.force);
-        let destination = guard.claim(path, |old| check_earlier_list(old, &editions, &roster))?;
-        Ok(MarksFile { destination, columns, roster })
+        let destination = guard.claim(path, |old| check_earlier_list(old, &editions, roster))?;
+        Ok(MarksFile { destination, columns })
     }
 
-    fn save(
-        &self,
-        codes: &[Submission],
-        authors: &[Author],
-        verdicts: &[Result<Confirmed, VerifyError>],
-        concerns: &[Option<Concern>],
-    ) -> Result<(), String> {
-        let marks = Marks::new(&self.columns, &self.roster, codes, authors, verdicts, concerns);
+    fn save(&self, marks: &Marks) -> Result<(), String> {
         self.destination.write(marks.to_csv().as_bytes())?;
-        let ticked = list_titles(self.roster.list_columns().iter().filter(|column| column.is_ticked));
-        eprintln!(
-            "note: {} The columns that identify a student (--student-column): {ticked}",
-            marks.describe_size()
-        );
+        for rows in marks.rows.chunk_by(|one, other| one.key == other.key) {
+            if let Namesakes::Apart(count) = rows[0].namesakes {
+                let name = escaped(&rows[0].identity);
+                eprintln!(
+                    "note: {count} rows have the name “{name}”. If they are one student, pass that name to --join"
+                );
+            }
+        }
+        eprintln!("note: {}", marks.describe_size());
         Ok(())
     }
 }
 
 fn check_earlier_list(path: &Path, editions: &[&Challenge], roster: &Roster) -> Result<(), String> {
-    let text = file::read_text(path, MAX_BYTES).unwrap_or_default();
+    let text = file::read_text(path, MAX_SOURCE_BYTES).unwrap_or_default();
     check_saved_list(&text, editions, roster).map_err(|difference| match difference {
         Difference::NoList => "exists and is no list of marks as --marks saves it".into(),
         Difference::AddedColumn(title) if title.is_empty() => "has an added column without a title".into(),
@@ -168,82 +232,36 @@ fn check_earlier_list(path: &Path, editions: &[&Challenge], roster: &Roster) -> 
     })
 }
 
-fn list_titles<'a>(columns: impl Iterator<Item = &'a Column>) -> String {
-    let titles: Vec<String> = columns.map(|column| format!("“{}”", escaped(&column.title))).collect();
-    if titles.is_empty() { "none".into() } else { titles.join(", ") }
-}
-
-/// Points out the valid codes that today's challenges wouldn't accept, on the standard error. Returns one item for each code.
-fn report_concerns(
-    course: &Course,
-    codes: &[Submission],
-    verdicts: &[Result<Confirmed, VerifyError>],
-) -> Vec<Option<Concern>> {
-    let mut concerns = Vec::new();
-    for (position, (submission, verdict)) in codes.iter().zip(verdicts).enumerate() {
-        let editions = course.challenges.iter().map(|sheet| (&sheet.challenge, &sheet.task.means));
-        let concern =
-            verdict.as_ref().ok().and_then(|confirmed| Concern::find(editions, &submission.code, confirmed));
-        if let Some(concern) = &concern {
+/// Points out the valid codes that today's challenges wouldn't accept, on the standard error.
+fn report_concerns(class: &Class, roster: &Roster, judgements: &[&Judgement]) {
+    for (position, (submission, judgement)) in class.submissions.iter().zip(judgements).enumerate() {
+        if let Some(concern) = &judgement.concern {
             let text = concern.describe(submission.challenge()).to_string();
-            eprintln!("note: {} {}", escaped(&text), name_code(codes, position));
+            eprintln!("note: {} {}", escaped(&text), name_code(roster, position));
         }
-        concerns.push(concern);
     }
-    concerns
 }
 
-/// Returns a code's label or else its number, in brackets.
-fn name_code(codes: &[Submission], position: usize) -> String {
-    match codes[position].label.as_str() {
+/// Returns the name of a code's student or else its number, in brackets.
+fn name_code(roster: &Roster, position: usize) -> String {
+    match roster.get_name(position) {
         "" => format!("[code {}]", position + 1),
-        label => format!("[{}]", escaped(label)),
+        name => format!("[{}]", escaped(name)),
     }
 }
 
 /// Points out identical codes on the standard error, so that the standard output has exactly one line for each code.
-fn report_identical(codes: &[Submission]) {
-    let groups = group_identical(codes);
+fn report_identical(class: &Class, roster: &Roster, judgements: &[&Judgement]) {
+    let mut groups = roster.group_identical(class);
+    groups.retain(|group| judgements[group[0]].verdict.is_ok());
     for group in &groups {
-        let names: Vec<String> = group.iter().map(|position| name_code(codes, *position)).collect();
-        eprintln!("note: identical codes for {}: {}", escaped(codes[group[0]].challenge()), names.join(" "));
+        let names: Vec<String> = group.iter().map(|position| name_code(roster, *position)).collect();
+        let challenge = escaped(class.submissions[group[0]].challenge());
+        eprintln!("note: identical codes for {challenge}: {}", names.join(" "));
     }
     if !groups.is_empty() {
         eprintln!("note: the same actions give the same code, so short solutions often coincide");
     }
-}
-
-/// Returns the codes in an argument, or in the file that it names. Input without a code is treated as one invalid code,
-/// so that it is reported. Skipped and unclear lines are named on the standard error.
-fn codes_in(argument: &str) -> Result<Class, String> {
-    let path = Path::new(argument);
-    let is_file = path.is_file();
-    let text = match argument == "-" || is_file {
-        true => file::read_text(path, MAX_BYTES)?,
-        false => argument.to_owned(),
-    };
-    let mut class = read_class(&text);
-    let source = if is_file { format!(" of {}", escaped(argument)) } else { String::new() };
-    for (line, row) in &class.skipped {
-        eprintln!("note: skipped line {line}{source}, which has no code: {}", escaped(row));
-    }
-    for (line, row) in &class.unclear {
-        eprintln!(
-            "note: quotes leave it unclear which row line {line}{source} is in, so nobody is credited: {}",
-            escaped(row)
-        );
-    }
-    for (line, row) in &class.doubtful {
-        eprintln!(
-            "note: line {line}{source} begins one row, but please check that it isn't several: {}",
-            escaped(row)
-        );
-    }
-    if class.submissions.is_empty() {
-        class.submissions.push(Submission { label: String::new(), code: text });
-        class.authors.push(Author::default());
-    }
-    Ok(class)
 }
 
 /// Returns the texts of a folder, or else the built-in challenges.

@@ -1,5 +1,6 @@
 //! Checks the commands with which a lecturer hands out runs and lessons.
 
+use raftarium_course::lesson::hand_in::{HandIn, Sender};
 use raftarium_sim::recording::link::Link;
 
 use crate::invocation::raftarium;
@@ -43,11 +44,11 @@ pub(crate) const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoy
 
 #[test]
 fn a_row_with_a_short_or_missing_code_is_refused() {
-    let output = raftarium(&["verify", "-"], format!("team,code\nRed,{CODE}\nGrey,{}\nBlue\n", &CODE[..20]));
+    let output = raftarium(&["verify", "-"], format!("team,code\nRed,{CODE}\nGrey,{}\nBlue,\n", &CODE[..20]));
     let text = String::from_utf8(output.stdout).unwrap();
     let refusals = [
         "refused: the code was altered or is incomplete: its checksum does not fit [Grey]",
-        "refused: this is no result code: expected the name of a challenge, a dot, and letters after it [Blue]",
+        "refused: no code was handed in [Blue]",
     ];
     assert_eq!(text.lines().skip(1).collect::<Vec<_>>(), refusals);
     assert_eq!(output.status.code(), Some(1));
@@ -78,22 +79,10 @@ fn identical_codes_are_pointed_out_and_still_confirmed() {
 }
 
 #[test]
-fn students_above_the_first_code_are_refused_under_their_whole_names() {
-    let long = "María de los Ángeles ".repeat(5) + "Ruiz";
-    let output = raftarium(&["verify", "-"], format!("{long},\nDi,Absent\nBo,{CODE}\n"));
-    let text = String::from_utf8(output.stdout).unwrap();
-    let labels: Vec<_> = text.lines().filter_map(|line| line.rsplit_once('[')?.1.strip_suffix(']')).collect();
-    assert_eq!(labels, [&long, "Di Absent", "Bo"]);
-    assert_eq!(output.status.code(), Some(1));
-}
-
-#[test]
-fn a_code_whose_row_is_unclear_is_credited_to_nobody() {
-    let output = raftarium(&["verify", "-"], format!("Ann\t\"Raft is\t{CODE}\nBo\tit is 5\"\t{CODE}\n"));
-    let text = String::from_utf8(output.stdout).unwrap();
-    assert_eq!(text.lines().map(|line| line.ends_with(']')).collect::<Vec<_>>(), [false, false], "{text}");
-    assert!(String::from_utf8(output.stderr).unwrap().contains("unclear which row line 2 is in"));
-    assert_eq!(output.status.code(), Some(3));
+fn a_broken_table_is_refused_with_its_line() {
+    let output = raftarium(&["verify", "-"], format!("Name,Code\nAnn,{CODE}\n\"Bo,{CODE}\nCy,{CODE}\n"));
+    assert!(String::from_utf8(output.stderr).unwrap().starts_with("The table is broken: a quote in line 3 "));
+    assert_eq!((output.status.code(), output.stdout), (Some(2), Vec::new()));
 }
 
 /// Returns the lines of the list of marks, after checking that saving it changes no verdict.
@@ -108,45 +97,43 @@ fn list_marks(homework: &str, table: &str) -> Vec<String> {
     text.strip_prefix('\u{feff}').unwrap().split_terminator("\r\n").map(String::from).collect()
 }
 
-#[test]
-fn the_marks_have_a_row_for_each_student_and_say_what_to_check() {
-    let cut = &CODE[..30];
-    let table = format!(
-        "Time,Name,Email,Code\nMon,Íñigo,i@x.es,{CODE}\nMon,王芳,a@x.cn,{CODE}\nMon,王芳,b@x.cn,\n\
-        Tue,Íñigo,i@x.es,{cut}\nTue,,,{CODE}\nWed,,,{CODE}\n"
-    );
-    let expected = [
-        "Name,Elect S3,Solved,Still missing,To check,Time,Name (2),Email",
-        "Íñigo,1,1,,1 code was refused.,Mon · Tue,Íñigo,i@x.es",
-        "王芳 a@x.cn,1,1,,May be the same student as 王芳 b@x.cn.,Mon,王芳,a@x.cn",
-        "王芳 b@x.cn,0,0,Elect S3,May be the same student as 王芳 a@x.cn.,Mon,王芳,b@x.cn",
-        "Code 5,1,1,,No name was found.,Tue,,",
-        "Code 6,1,1,,No name was found.,Wed,,",
-    ];
-    assert_eq!(list_marks("", &table), expected);
-    let doubtful = list_marks("", &format!("Name,Answer,Code\n\"Lee, Ann\",\"1,2\nBo,3\",{CODE}\n"));
-    assert!(
-        doubtful[1]
-            .starts_with("\"Lee, Ann\",1,1,,This row's lines could also be rows of different students.,")
-    );
+/// Saves the marks of some input. Returns the exit status, the notes, and the first cell of each saved row.
+fn save_marks(input: impl AsRef<[u8]>, flags: &[&str]) -> (Option<i32>, String, Vec<String>) {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let output =
+        raftarium(&[&["verify", "-", "--marks", file.path().to_str().unwrap()], flags].concat(), input);
+    let marks = std::fs::read_to_string(&file).unwrap();
+    let names = marks.lines().skip(1).map(|row| row.split(',').next().unwrap().into()).collect();
+    (output.status.code(), String::from_utf8(output.stderr).unwrap(), names)
 }
 
 #[test]
-fn a_flag_says_which_columns_identify_a_student() {
-    let file = tempfile::NamedTempFile::new().unwrap();
-    let table = format!("Name,Room,Code\nLi,A,{CODE}\nLi,B,{CODE}\n");
-    let note = |flags: &[&str]| {
-        let output =
-            raftarium(&[&["verify", "-", "--marks", file.path().to_str().unwrap()], flags].concat(), &table);
-        let notes = String::from_utf8(output.stderr).unwrap();
-        (output.status.code(), notes.lines().last().unwrap().to_owned())
+fn hand_ins_need_no_valid_text_around_them_and_namesakes_are_joined_by_a_flag() {
+    let hand_in = |browser_mark| {
+        let sender = Sender { identity: "René Li".into(), browser_mark };
+        HandIn { sender, challenges: vec![("elect-s3".into(), Some(CODE.into()))] }.print().into_bytes()
     };
-    let columns = "The columns that identify a student (--student-column):";
-    assert_eq!(note(&[]), (Some(0), format!("note: 2 rows gave 1 student. {columns} “Name”")));
-    let both = note(&["--student-column", "name", "--student-column", "Room"]);
-    assert_eq!(both, (Some(0), format!("note: 2 rows gave 2 students. {columns} “Name”, “Room”")));
-    let (status, error) = note(&["--student-column", "Email"]);
-    assert!(status == Some(2) && error.ends_with("the columns are: “Name”, “Room”"), "{error}");
+    let mails = [b"Ol\xe1, \"Professor\r\n".to_vec(), hand_in(1), b"\xc0\xee".to_vec(), hand_in(2)].concat();
+    let (status, notes, names) = save_marks(&mails, &[]);
+    assert_eq!((status, names), (Some(0), vec!["René Li".into(); 2]));
+    assert!(notes.contains("2 rows have the name “René Li”"), "{notes}");
+    assert_eq!(save_marks(&mails, &["--join", "rené li"]).2, ["René Li"]);
+    assert_eq!(save_marks(&mails, &["--join", "Rene Li"]).0, Some(2));
+}
+
+#[test]
+fn there_are_no_marks_until_a_flag_says_which_columns_identify_a_student() {
+    let table = format!("Name,Room,Code\nLi,A,{CODE}\nLi,B,{CODE}\n");
+    let columns = "\n  Name: 1 student\n  Room: 2 students\n";
+    for flags in [&[][..], &["--student-column", "Email"]] {
+        let (status, notes, names) = save_marks(&table, flags);
+        assert!(status == Some(2) && notes.ends_with(columns) && names.is_empty(), "{notes}");
+    }
+    assert_eq!(save_marks(&table, &["--student-column", "name"]).2, ["Li"]);
+    assert_eq!(
+        save_marks(&table, &["--student-column", "1", "--student-column", "Room"]).2,
+        ["Li A", "Li B"]
+    );
 }
 
 #[test]
@@ -173,7 +160,9 @@ fn the_marks_have_the_homeworks_columns_and_no_formula() {
     let table = ["=A1", "+A2", "-A3", "@A4"].map(|name| format!("{name},{CODE}\n")).concat();
     let lines =
         list_marks("https://example.org/#homework=outlive-two,elect-s3&locks=hints,solutions", &table);
-    assert_eq!(lines[1..], ["'=A1", "'+A2", "'-A3", "'@A4"].map(|name| format!("{name},0,1,1,Outlive two,")));
+    let rows: Vec<_> =
+        lines[1..].iter().map(|line| line.split_once(",0,1,1,Outlive two,").unwrap().0).collect();
+    assert_eq!(rows, ["'=A1", "'+A2", "'-A3", "'@A4"]);
 }
 
 #[test]

@@ -92,7 +92,7 @@ impl Code {
         if text.len() > MAX_CODE_BYTES {
             return Err(format!("this is no result code: it has more than {} KiB", MAX_CODE_BYTES >> 10));
         }
-        Code::read_bare(pasted::codes(text).first().map_or(text, String::as_str))
+        Code::read_bare(pasted::list_codes(text).first().map_or(text, String::as_str))
     }
 
     /// Parses a code without surrounding text.

@@ -142,7 +142,7 @@ fn a_code_survives_mail_and_chat_formatting() {
     let wrapped = ["[mine](#)", "<a href=\"#\">", "_#_", "#&amp;from=x", "\"B, b\";\"#\""]
         .map(|form| form.replace('#', &code));
     for text in broken.into_iter().chain(wrapped).chain([code.replace('-', "\\-")]) {
-        assert_eq!(super::pasted::codes(&text), [code.as_str()], "{text}");
+        assert_eq!(super::pasted::list_codes(&text), [code.as_str()], "{text}");
     }
 }
 

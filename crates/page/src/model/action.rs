@@ -12,7 +12,7 @@ use crate::model::explain::ExplainAction;
 use crate::model::inside::InsideAction;
 use crate::model::layout::{LibraryTab, Section, Tool};
 use crate::model::lecture::LectureAction;
-use crate::model::lesson::{LessonAction, MarksAction};
+use crate::model::lesson::{HandInAction, LessonAction, MarksAction};
 use crate::model::live::LiveAction;
 use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
@@ -70,6 +70,7 @@ pub enum Action {
     Search(SearchAction),
     Lecture(Box<LectureAction>),
     Marks(MarksAction),
+    HandIn(HandInAction),
     Lesson(LessonAction),
     Puzzle(PuzzleAction),
     Practice(PracticeAction),
@@ -104,7 +105,8 @@ convert_groups! {
     Explain(ExplainAction), Inside(InsideAction), LogEditor(LogEditorAction), Compare(CompareAction), WhatIf(WhatIfAction),
     Demo(DemoAction), Script(ScriptAction), Live(LiveAction), Download(DownloadAction), Open(OpenAction),
     Leave(LeaveAction), Runs(RunsAction), Share(ShareAction), Search(SearchAction), Lecture(LectureAction),
-    Marks(MarksAction), Lesson(LessonAction), Puzzle(PuzzleAction), Practice(PracticeAction), Palette(PaletteAction),
+    Marks(MarksAction), HandIn(HandInAction),
+    Lesson(LessonAction), Puzzle(PuzzleAction), Practice(PracticeAction), Palette(PaletteAction),
     Page(PageAction), Chart(ChartAction),
 }
 

@@ -1,13 +1,12 @@
 //! The loaded lists of the course, the learner's progress, and the result codes that a teacher has pasted.
 
 use crate::decide::{Bank, Topic};
-use crate::lesson::code::VerifyError;
 use crate::lesson::data::{Lesson, Part, Sheet};
-use crate::lesson::marks::{Concern, Marks};
-use crate::lesson::pasted::{Author, Submission};
-use crate::lesson::verdict::Confirmed;
+use crate::lesson::marks::{Choices, Judgement, Marks, Roster};
+use crate::lesson::pasted::{Class, Source};
 use crate::model::lesson::data::{self, Definitions, Index};
 use crate::model::lesson::progress::{Practice, Progress, StepOutcome};
+use crate::model::lesson::student::Student;
 use crate::model::lesson::{LessonState, LoadState};
 use crate::model::practice::PracticeAction;
 use std::collections::BTreeMap;
@@ -23,6 +22,8 @@ pub struct Course {
     pub glossary: LoadState<Definitions>,
     pub misconceptions: LoadState<Definitions>,
     pub progress: Progress,
+    /// `None` until a homework's page has been shown.
+    pub student: Option<Rc<Student>>,
     pub review_state: ReviewState,
     /// Every edition of every challenge, to judge result codes by.
     pub editions: LoadState<Vec<Sheet>>,
@@ -109,30 +110,33 @@ impl Review {
     }
 }
 
-/// Pasted result codes and their verdicts.
+/// What a teacher has pasted or dropped, and its verdicts. The large parts are shared, because each batch of verdicts copies it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Results {
-    pub text: String,
+    pub text: Rc<str>,
+    pub files: Vec<Rc<Source>>,
+    /// Why some of the files that were added last couldn't be read.
+    pub unread_files: Vec<String>,
     /// The homework's link or its challenges, as they were typed.
     pub homework: String,
-    /// The ids of the columns that the teacher has ticked to identify a student; `None` for the usual ones.
-    pub student_columns: Option<Vec<String>>,
-    pub submissions: Vec<Submission>,
-    pub authors: Vec<Author>,
-    /// The lines that got no verdict, each with its number.
-    pub skipped: Vec<(usize, String)>,
-    /// The lines whose codes have no name because of unpaired quotes, each with its number.
-    pub unclear: Vec<(usize, String)>,
-    /// The credited records that could also be read as several rows, each with the number of its first line.
-    pub doubtful: Vec<(usize, String)>,
-    /// The verdicts so far, in the order of `submissions`.
-    pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
-    /// For each verdict, why today's challenge wouldn't accept a valid code.
-    pub concerns: Vec<Option<Concern>>,
-    /// The marks, or what is wrong with `homework`; `None` until there are codes, and all of them are judged.
+    pub choices: Choices,
+    /// What `text` and `files` hold. Empty if they are refused.
+    pub class: Rc<Class>,
+    /// Why they are refused.
+    pub refusal: Option<String>,
+    pub roster: Rc<Roster>,
+    /// The judgements so far, in the order of the class's submissions.
+    pub judgements: Vec<Rc<Judgement>>,
+    /// The marks, or what is wrong with `homework`. `None` until all codes are judged and the students are known.
     pub marks: Option<Result<Marks, String>>,
     /// The position of the submission whose solution was opened last.
     pub opened: Option<usize>,
+}
+
+impl Results {
+    pub fn is_busy(&self) -> bool {
+        self.judgements.len() < self.class.submissions.len()
+    }
 }
 
 impl Course {

@@ -63,6 +63,8 @@ pub enum Input {
     FolderRead(String),
     /// The local date, in days since 1970.
     Today(u32),
+    /// A homework's page has appeared. The random number becomes the browser's mark, unless it has one.
+    HomeworkShown(u64),
     /// The browser has time to judge a few more result codes. Small batches keep the page responsive.
     JudgeNext,
     /// A request from the window with the speaker's notes.

@@ -7,14 +7,16 @@ pub mod place;
 pub mod progress;
 pub mod requests;
 pub mod stage;
+pub mod student;
 
 use std::rc::Rc;
 
 use crate::lesson::attempt::Assignment;
 use crate::lesson::data::{AnswerMethod, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::means::Means;
+use crate::lesson::pasted::Source;
 use crate::lesson::view::View;
-use crate::model::lesson::link::Link;
+use crate::model::lesson::link::{Homework, Link};
 use crate::model::lesson::place::{AnswerState, StepState};
 use crate::model::lesson::progress::Progress;
 use crate::model::puzzles::Puzzles;
@@ -43,8 +45,16 @@ pub struct LessonState {
     pub is_in_lecture: bool,
     /// Whether it is the last item of a plan.
     pub ends_plan: bool,
-    /// The challenges of the homework link that was opened, in its order. Empty if there is no homework.
-    pub homework: Vec<String>,
+    /// The homework whose link was opened.
+    pub homework: Homework,
+}
+
+/// What a student does to hand in their homework.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HandInAction {
+    /// Answers what the teacher wants to know.
+    SetIdentity(String),
+    Save,
 }
 
 /// An action in the list of marks.
@@ -53,6 +63,11 @@ pub enum MarksAction {
     SetHomework(String),
     /// Ticks or unticks the column with this id among those that identify a student.
     ToggleColumn(String),
+    /// Joins the namesakes whose rows have this key, or separates them again.
+    ToggleJoin(String),
+    /// Adds files that were dropped or chosen. An `Err` says why one can't be read.
+    AddFiles(Vec<Result<Source, String>>),
+    RemoveFiles,
     /// Plays the submission at this position.
     OpenSolution(usize),
     Save,
@@ -72,7 +87,7 @@ impl LessonState {
             review_variant: 0,
             is_in_lecture: false,
             ends_plan: false,
-            homework: Vec::new(),
+            homework: Homework::default(),
         }
     }
 
@@ -175,7 +190,7 @@ impl LessonState {
     /// Returns the open challenge's position in the homework, from 0; `None` if it isn't part of any homework.
     pub fn homework_position(&self) -> Option<usize> {
         let open = self.link.to_challenge()?;
-        self.homework.iter().position(|id| id == open)
+        self.homework.challenges.iter().position(|id| id == open)
     }
 
     /// Returns the code that the current attempt has earned, if any.

@@ -1,5 +1,6 @@
 //! The answers to what the page has asked of the storage, the server, workers, real servers and the browser.
 
+use crate::model::lesson::student::Student;
 use crate::model::live::LiveReport;
 use crate::model::screen::LanguageChoice;
 use crate::model::search::worker::WorkerReport;
@@ -51,6 +52,8 @@ pub enum Reply {
     },
     /// The text of a file with a learner's progress.
     ProgressFile(Result<String, String>),
+    /// The student whom the storage knows.
+    Student(Box<Student>),
     /// The status after *Save as*.
     FileSaved(String),
     /// The outcome of sharing or saving a lecture.

@@ -6,6 +6,7 @@
 //! | `playlist` | The lecture, with one [`Item`] on each line |
 //! | `lecture-place` | Where the latest lecture was left: the minutes of its plan, or an empty line, and then an [`Item`] |
 //! | `progress` | The text of a progress file |
+//! | `identity.LABEL`, `browser-mark` | What a [student](crate::model::lesson::student) puts into their hand-ins |
 //! | `open` | The name of the own run that was saved last, with which a new tab starts |
 //!
 //! These rules keep a tab from destroying anything:
@@ -17,6 +18,7 @@
 
 pub mod backup;
 mod deleted;
+pub mod student;
 
 use std::collections::{BTreeMap, BTreeSet};
 

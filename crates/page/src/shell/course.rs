@@ -1,5 +1,6 @@
 //! Opens and loads lessons, and keeps what the visitor has achieved in them.
 
+pub mod hand_in;
 pub mod loading;
 pub mod opening;
 pub mod preview;

@@ -7,6 +7,8 @@ use crate::activities::story::{self, Navigator};
 use crate::base::selection::Selection;
 use crate::first_screen::stage::{self, comparison, log_editor, repair, skip};
 use crate::first_screen::{demo_editor, guide};
+use crate::lesson::hand_in::is_saved_hand_in;
+use crate::lesson::pasted::Source;
 use crate::model::action::{
     Action, DownloadAction, FieldAction, HistoryAction, LeaveAction, OpenAction, PageAction, QueueAction,
     RingAction, SeekAction, StoryAction, TimeAction, ToolAction,
@@ -121,6 +123,7 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Share(action) => sharing::update(model, action),
         Action::Search(action) => search::update(model, action),
         Action::Lecture(action) => shell::lecture::update(model, *action),
+        Action::HandIn(action) => course::hand_in::update(model, action),
         Action::Marks(action) => results::update(model, action),
         Action::Lesson(LessonAction::Leave) => course::opening::return_to_list(model),
         Action::Lesson(action) => update_course(model, |model| update::update(model, action)),
@@ -251,6 +254,9 @@ fn open(model: &mut Model, action: OpenAction) {
             }
         }
         OpenAction::Text { name, text } => opening::on_text_loaded(model, &name, text),
+        OpenAction::File { name, text: Ok(text) } if is_saved_hand_in(&text) => {
+            results::add_files(model, vec![Ok(Source { name, text, is_damaged: false })]);
+        }
         OpenAction::File { name, text } => {
             model.services.pending.opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
             opening::on_text_loaded(model, &model.visitor.saved_runs.unique_name(&name), text);

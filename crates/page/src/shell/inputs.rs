@@ -10,7 +10,7 @@ use crate::model::presenter::PresenterMsg;
 use crate::model::press::KeyPress;
 use crate::model::storage::Request;
 use crate::shell::actions::{act, note_visitor, stop_job};
-use crate::shell::course::{preview, results, review};
+use crate::shell::course::{hand_in, preview, results, review};
 use crate::shell::dispatch::update_course;
 use crate::shell::model::Model;
 use crate::shell::update::{changes_panels, finish};
@@ -113,6 +113,7 @@ fn update(model: &mut Model, input: Input) {
         }
         Input::FolderRead(report) => update_course(model, |model| preview::on_folder_read(model, &report)),
         Input::Today(day) => update_course(model, |model| review::begin_day(model, day)),
+        Input::HomeworkShown(random) => hand_in::load_student(model, random),
         Input::JudgeNext => results::judge_next(&mut model.visitor.course),
         // `receive` handles these.
         Input::PointAt(_) | Input::Hover { .. } | Input::SmallScreen(_) | Input::StorageChanged => {}

@@ -8,7 +8,7 @@ use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
 use crate::shell::actions::act;
-use crate::shell::course::{loading, preview, progress_file};
+use crate::shell::course::{hand_in, loading, preview, progress_file};
 use crate::shell::dispatch::update_course;
 use crate::shell::model::Model;
 use crate::shell::runs::storage_reports;
@@ -66,6 +66,7 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::SavedRun { name, text } => return act(model, OpenAction::Text { name, text }.into()),
         Reply::File { name, text } => return act(model, OpenAction::File { name, text }.into()),
         Reply::ProgressFile(text) => progress_file::import(model, &text),
+        Reply::Student(student) => hand_in::set_student(model, *student),
         Reply::FileSaved(status) => model.place.screen.status = status,
         Reply::LectureStatus(status) => model.place.lecture.status = status,
         Reply::Copied(is_done)

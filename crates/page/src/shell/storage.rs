@@ -12,7 +12,7 @@ use crate::model::runs::{TextHash, is_numbered};
 use crate::model::storage::{Request, StorageReport};
 use crate::model::tickets;
 use crate::run::branches::undo;
-use crate::run::storage::{self, SavedWork, Storage, backup, describe_runs, is_seen, load_latest};
+use crate::run::storage::{self, SavedWork, Storage, backup, describe_runs, is_seen, load_latest, student};
 use crate::run::{autosave, saved_run};
 use crate::shell::model::Model;
 use crate::words::language::phrase;
@@ -26,6 +26,16 @@ pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> 
             return vec![Msg::Reply(tickets::issue(&access.model.page(), effect), access.fetch_run(name))];
         }
         Effect::Learn(LessonEffect::SaveProgress(text)) => access.work().save_progress(text),
+        Effect::Learn(LessonEffect::LoadStudent(fallback)) => {
+            return vec![Msg::Reply(
+                Ticket::Page,
+                Reply::Student(Box::new(student::load(storage, fallback))),
+            )];
+        }
+        Effect::Learn(LessonEffect::SaveIdentity(answer)) => {
+            student::save_identity(storage, &answer.0, &answer.1);
+            return Vec::new();
+        }
         // An embed neither restores nor saves the visitor's runs.
         _ if access.model.surface.is_embedded => return Vec::new(),
         Effect::SaveRun => access.save_open_run(),

@@ -55,9 +55,15 @@ pub struct Bookmark {
     pub comparison: Option<ComparisonBookmark>,
     /// The result codes that were pasted for checking; `None` if their table is closed, and in a place that was left.
     pub result_codes: Option<String>,
+    /// The files that were dropped beside them: each one's name, its text, and whether it has bytes that aren't UTF-8.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub result_files: Vec<(String, String, bool)>,
+    /// The namesakes among those codes whom the teacher has joined.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub joined_students: Vec<String>,
     /// The homework by which those codes are marked.
     pub marked_homework: String,
-    /// The columns that identify a student among those codes; `None` for the usual ones.
+    /// The columns that identify a student among those codes; `None` if none is ticked.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub student_columns: Option<Vec<String>>,
     pub shows_result_codes: bool,

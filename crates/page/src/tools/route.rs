@@ -7,7 +7,7 @@ use crate::examples::Example;
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::model::lecture::Parcel;
-use crate::model::lesson::link::{Link, read_homework};
+use crate::model::lesson::link::{Homework, Link};
 use crate::model::parameters::{Parameters, trim_to_word};
 use crate::model::plan;
 use crate::model::practice::Source;
@@ -46,10 +46,10 @@ pub enum Target {
     Figure2(String),
     Scenario(String),
     Situation(&'static Example),
-    /// A lesson or a challenge. `homework` lists the challenges to lead through, and may be empty.
+    /// A lesson or a challenge. `homework` may be empty.
     Lesson {
         link: Link,
-        homework: Vec<String>,
+        homework: Homework,
     },
     Plan {
         plan: Result<u8, &'static str>,
@@ -137,7 +137,7 @@ fn find_link(text: &str, parameters: &Parameters) -> Target {
         return Target::Run(RunLink::decode(text).map(Box::new));
     }
     match Link::among(parameters) {
-        Some(link) => Target::Lesson { link, homework: read_homework(parameters) },
+        Some(link) => Target::Lesson { link, homework: Homework::read(text, parameters) },
         None => Target::Unknown,
     }
 }

@@ -1,16 +1,21 @@
-//! Homework in the page: the form that makes its link, and the codes that a student hands in.
+//! Homework in the page: the form that makes its link, and the code that a student hands in.
 
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::lesson::hand_in::MAX_IDENTITY_CHARS;
 use crate::recording::link::locks::{Lock, Locks};
+use crate::ui::browser::lessons::draw_random_number;
 use crate::ui::browser::{clipboard, shared_url};
-use crate::ui::state::activities::lesson::homework;
-use crate::ui::state::model::course::Course;
-use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::activities::lesson::homework::{count_solved, get_identity, make_hand_in};
+use crate::ui::state::model::input::Input;
+use crate::ui::state::model::lesson::HandInAction;
 use crate::ui::state::model::lesson::data::IndexEntry;
-use crate::ui::state::model::lesson::link::print_homework;
+use crate::ui::state::model::lesson::link::{Homework, MAX_LABEL_CHARS};
 use crate::ui::state::run::assignment::append_locks;
 use crate::ui::state::shell::sharing::describe_copy;
+use crate::ui::view::button;
+use crate::ui::view::lesson::Props;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -34,7 +39,12 @@ pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Htm
         let setter = locks.setter();
         html! { <label><input type="checkbox" checked={locks.has(lock)} onchange={move |_| setter.set(toggled)} />{ lock.sentence() }</label> }
     });
-    let link = shared_url() + &append_locks(&print_homework(&chosen), *locks);
+    let label = use_state(String::new);
+    let setter = label.setter();
+    let oninput =
+        move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let homework = Homework { challenges: (*chosen).clone(), label: (*label).clone() };
+    let link = shared_url() + &append_locks(&homework.fragment(), *locks);
     html! {
         <details class="homework-form" open={*is_open}>
             <summary class="btn">{ phrase!("homework.set").text() }</summary>
@@ -45,6 +55,9 @@ pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Htm
             </p>
             <ol>{ for challenges.iter().map(|listed| challenge_box(listed, &chosen)) }</ol>
             <p class="row">{ for lock_boxes }</p>
+            <label class="identity">{ phrase!("homework.ask").text() }
+                <input type="text" maxlength={MAX_LABEL_CHARS.to_string()} placeholder={phrase!("homework.name").text()} value={homework.label} {oninput} />
+            </label>
             if !chosen.is_empty() {
                 <CopyField label={phrase!("homework.link").text()} button={phrase!("share.copy_link").text()} text={link} />
             }
@@ -67,15 +80,52 @@ fn challenge_box(listed: &IndexEntry, chosen: &UseStateHandle<Vec<String>>) -> H
     }
 }
 
-/// Draws the codes of all solved challenges of the homework, if the open challenge is one of them.
-pub(super) fn codes(lesson: &LessonState, course: &Course) -> Html {
-    let open = lesson.homework_position().map(|position| &lesson.homework[position]);
-    if open.is_none_or(|id| course.progress.solution(id).is_none()) {
-        return Html::default();
+/// Draws the hand-in, if the open challenge is part of a homework.
+pub(super) fn hand_in(props: &Props) -> Html {
+    html! { if props.lesson_state.homework_position().is_some() { <HandIn ..props.clone() /> } }
+}
+
+/// Draws the field that asks who the student is, and their code. It is folded while they work on a challenge.
+#[component]
+fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
+    let report = send.clone();
+    use_effect_with((), move |()| report.emit(Input::HomeworkShown(draw_random_number()).into()));
+    let homework = &lesson_state.homework;
+    let solved = count_solved(homework, course);
+    let is_open = lesson_state.link.to_challenge().is_some_and(|id| course.progress.solution(id).is_some());
+    let label = if homework.label.is_empty() { phrase!("homework.name").text() } else { &homework.label };
+    let oninput = send.reform(|event: InputEvent| {
+        HandInAction::SetIdentity(event.target_unchecked_into::<HtmlInputElement>().value()).into()
+    });
+    let hand_in = make_hand_in(homework, course);
+    let node = use_node_ref();
+    let details = node.clone();
+    use_effect_with(hand_in.is_some(), move |_| {
+        // The code appears below the field as the student types, where a small window has no room for it.
+        if let Some(details) = details.cast::<Element>().filter(|it| it.matches(":focus-within") == Ok(true))
+        {
+            details.scroll_into_view_with_bool(false);
+        }
+    });
+    let code = match hand_in {
+        Some(hand_in) => html! {
+            <CopyField label={phrase!("homework.code", name = &hand_in.sender.identity).to_string()} button={phrase!("homework.copy").text()} text={hand_in.print()}>
+                { button::button("btn", phrase!("homework.save").text(), HandInAction::Save.into(), send) }
+            </CopyField>
+        },
+        None if solved == 0 => html! { <p class="facts">{ phrase!("homework.unsolved").text() }</p> },
+        None => html! { <p class="facts">{ phrase!("homework.unnamed").text() }</p> },
+    };
+    html! {
+        <details class="hand-in" ref={node} open={is_open}>
+            <summary>{ phrase!("homework.hand_in", n = solved, all = homework.challenges.len()).to_string() }</summary>
+            <label class="identity"><span>{ label }</span>
+                <input type="text" maxlength={MAX_IDENTITY_CHARS.to_string()} autocomplete={if homework.label.is_empty() { "name" } else { "off" }}
+                    spellcheck="false" value={get_identity(homework, course).to_owned()} {oninput} />
+            </label>
+            { code }
+        </details>
     }
-    let codes = homework::list_codes(lesson, course);
-    let label = phrase!("homework.codes", n = codes.len(), all = lesson.homework.len()).to_string();
-    html! { <CopyField {label} button={phrase!("homework.copy").text()} text={codes.join("\n")} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -83,11 +133,14 @@ struct CopyProps {
     label: AttrValue,
     button: &'static str,
     text: String,
+    /// Further buttons.
+    #[prop_or_default]
+    children: Html,
 }
 
 /// Draws a text with a button that copies it.
 #[component]
-fn CopyField(CopyProps { label, button, text }: &CopyProps) -> Html {
+fn CopyField(CopyProps { label, button, text, children }: &CopyProps) -> Html {
     let copied = use_state(|| None::<(String, bool)>);
     let status = copied.as_ref().filter(|(old, _)| old == text).map(|(_, done)| describe_copy(*done));
     let own = text.clone();
@@ -100,7 +153,7 @@ fn CopyField(CopyProps { label, button, text }: &CopyProps) -> Html {
     html! {
         <div class="copy-field">
             <label class="code-of">{ label.clone() }<textarea readonly=true rows="2" value={text.clone()} /></label>
-            <p class="row"><button class="btn" {onclick}>{ *button }</button><span role="status">{ for status }</span></p>
+            <p class="row"><button class="btn" {onclick}>{ *button }</button>{ children.clone() }<span role="status">{ for status }</span></p>
         </div>
     }
 }

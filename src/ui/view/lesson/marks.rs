@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::lesson::marks::{Column, Mark, Marks, Row};
+use crate::lesson::marks::{Column, Mark, Marks, Namesakes, Roster, Row};
 use crate::ui::state::model::course::Results;
 use crate::ui::state::model::lesson::MarksAction;
 use crate::ui::state::model::msg::Msg;
@@ -19,6 +19,24 @@ pub(super) fn homework_field(results: &Results, send: &Callback<Msg>) -> Html {
         <label class="marked-homework">{ phrase!("codes.homework").text() }
             <input type="text" spellcheck="false" autocapitalize="off" value={results.homework.clone()} {oninput} />
         </label>
+    }
+}
+
+/// Draws the tick boxes. If every choice would give the same students, they only change the names, and are folded.
+pub(super) fn column_choice(roster: &Roster, send: &Callback<Msg>) -> Html {
+    let is_open = roster.needs_choice || roster.columns.iter().any(|column| column.is_ticked);
+    let title = if is_open { phrase!("codes.columns.question") } else { phrase!("codes.columns.names") };
+    html! {
+        if is_open || roster.columns.len() > 1 {
+            <details class="column-choice" open={is_open}>
+                <summary>{ title.text() }</summary>
+                <fieldset class="student-columns">
+                    <legend>{ phrase!("codes.columns.help").text() }</legend>
+                    { for roster.columns.iter().map(|column| draw_checkbox(column, send)) }
+                    if roster.needs_choice { <p role="status">{ phrase!("codes.columns.open").text() }</p> }
+                </fieldset>
+            </details>
+        }
     }
 }
 
@@ -39,12 +57,6 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
                 <span>{ phrase!("codes.marks.help").text() }</span>
                 { button("btn", phrase!("codes.marks.save").text(), MarksAction::Save.into(), send) }
             </div>
-            if marks.pasted_columns.len() > 1 || marks.pasted_columns.iter().any(|column| !column.is_ticked) {
-                <fieldset class="student-columns">
-                    <legend>{ phrase!("codes.students.columns").text() }</legend>
-                    { for marks.pasted_columns.iter().map(|column| draw_checkbox(column, send)) }
-                </fieldset>
-            }
             <p class="class-size" aria-live="polite">{ marks.describe_size().to_string() }</p>
             <div class="mark-list" role="region" aria-label={phrase!("codes.marks").text()} tabindex="0">
                 <table>
@@ -52,13 +64,14 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
                     <tbody>{ for marks.rows.iter().map(|row| draw_row(row, marks, opened, send)) }</tbody>
                 </table>
             </div>
+            <p>{ phrase!("codes.identical.note").text() }</p>
         </>
     }
 }
 
 fn draw_checkbox(column: &Column, send: &Callback<Msg>) -> Html {
-    let Column { id, title, example, is_ticked } = column;
-    let text = if example.is_empty() { title.clone() } else { format!("{title} ({example})") };
+    let Column { id, is_ticked, .. } = column;
+    let text = column.describe();
     let onclick = send_on_click(MarksAction::ToggleColumn(id.clone()).into(), send);
     html! {
         <label key={id.as_str()} title={text.clone()}><input type="checkbox" checked={*is_ticked} {onclick} /><span>{ text }</span></label>
@@ -86,7 +99,17 @@ fn draw_row(row: &Row, marks: &Marks, opened: Option<usize>, send: &Callback<Msg
             { for row.marks.iter().zip(&marks.titles).map(draw_cell) }
             <td>{ format!("{} / {}", row.count_solved(), row.marks.len()) }</td>
             <td>{ &row.missing }</td>
-            <td>{ &row.remarks }</td>
+            <td>{ &row.remarks }{ draw_join_button(row, send) }</td>
         </tr>
     }
+}
+
+fn draw_join_button(row: &Row, send: &Callback<Msg>) -> Html {
+    let text = match row.namesakes {
+        Namesakes::None => return Html::default(),
+        Namesakes::Apart(_) => phrase!("codes.join").text(),
+        Namesakes::Joined(_) => phrase!("codes.join.undo").text(),
+    };
+    let onclick = send_on_click(MarksAction::ToggleJoin(row.key.clone()).into(), send);
+    html! { <button class="btn join" aria-label={format!("{text} · {}", row.name)} {onclick}>{ text }</button> }
 }

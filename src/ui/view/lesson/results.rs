@@ -3,20 +3,26 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use web_sys::HtmlTextAreaElement;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::lesson::code::VerifyError;
 use crate::lesson::marks::name_or_number;
-use crate::lesson::pasted::{Submission, group_identical};
+use crate::lesson::pasted::Place;
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
+use crate::ui::browser::dropped_files;
 use crate::ui::state::activities::lesson::{LessonAction, LoadState};
 use crate::ui::state::model::course::{Course, Results};
 use crate::ui::state::model::input::Input;
+use crate::ui::state::model::lesson::MarksAction;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::button::send_on_click;
 use crate::ui::view::lesson::{button, marks};
-use crate::words::language::phrase;
+use crate::words::language::{Slot, phrase};
+
+/// More files than this are only counted.
+const MAX_NAMED_FILES: usize = 5;
 
 pub(crate) fn view(course: &Course, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
@@ -41,8 +47,9 @@ pub(crate) fn view(course: &Course, results: &Rc<Results>, send: &Callback<Msg>)
                 <h2>{ phrase!("codes.title").text() }</h2>
                 <p>{ phrase!("codes.text").text() }</p>
                 <label class="code-of">{ phrase!("codes.field").text() }
-                    <textarea rows="5" wrap="off" spellcheck="false" value={results.text.clone()} oninput={paste} />
+                    <textarea rows="5" wrap="off" spellcheck="false" value={AttrValue::from(results.text.clone())} oninput={paste} />
                 </label>
+                { draw_files(results, send) }
                 { marks::homework_field(results, send) }
                 { table }
             </div>
@@ -50,84 +57,108 @@ pub(crate) fn view(course: &Course, results: &Rc<Results>, send: &Callback<Msg>)
     }
 }
 
-#[derive(Properties, PartialEq)]
+/// Draws the button that adds files, and the files that were added.
+fn draw_files(results: &Results, send: &Callback<Msg>) -> Html {
+    let send_files = send.clone();
+    let onchange = move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        field.files().iter().for_each(|files| dropped_files::open(files, send_files.clone()));
+        field.set_value("");
+    };
+    let added = match results.files.len() {
+        0 => phrase!("codes.files.none"),
+        1..=MAX_NAMED_FILES => {
+            phrase!("codes.files.names", names = Slot::list(results.files.iter().map(|file| &file.name)))
+        }
+        n => phrase!("codes.files.count", n = n),
+    };
+    html! {
+        <>
+            <p class="row class-files">
+                <label class="btn">{ phrase!("codes.files.add").text() }<input class="out-of-sight" type="file" multiple=true {onchange} /></label>
+                <span>{ added.to_string() }</span>
+                if !results.files.is_empty() {
+                    <button class="btn quiet" onclick={send_on_click(MarksAction::RemoveFiles.into(), send)}>{ phrase!("codes.files.remove").text() }</button>
+                }
+            </p>
+            { for results.unread_files.iter().chain(&results.refusal).map(|why| html! { <p class="refused" role="alert">{ why }</p> }) }
+        </>
+    }
+}
+
+#[derive(Properties)]
 struct TableProps {
     results: Rc<Results>,
     send: Callback<Msg>,
 }
 
-/// Draws the verdicts so far, and asks for more after each drawing.
+impl PartialEq for TableProps {
+    fn eq(&self, other: &TableProps) -> bool {
+        Rc::ptr_eq(&self.results, &other.results)
+    }
+}
+
+/// Counts the verdicts, and asks for more after each drawing. The tables are drawn once, when all are there.
 #[component]
-fn Table(props: &TableProps) -> Html {
-    let Results { submissions, verdicts, .. } = &*props.results;
-    let (is_busy, send) = (verdicts.len() < submissions.len(), props.send.clone());
+fn Table(TableProps { results, send }: &TableProps) -> Html {
+    let is_busy = results.is_busy();
+    let ask = send.clone();
     use_effect(move || {
-        let timeout = is_busy.then(|| Timeout::new(0, move || send.emit(Input::JudgeNext.into())));
+        let timeout = is_busy.then(|| Timeout::new(0, move || ask.emit(Input::JudgeNext.into())));
         move || drop(timeout)
     });
-    let solved = verdicts.iter().filter(|verdict| verdict.is_ok()).count();
-    let summary = match submissions.len() {
+    let done = results.judgements.len();
+    let solved = results.judgements.iter().filter(|judgement| judgement.verdict.is_ok()).count();
+    let summary = match results.class.submissions.len() {
         0 => String::new(),
-        _ if is_busy => phrase!("codes.busy").text().into(),
+        all if is_busy => phrase!("codes.progress", n = done, all = all).to_string(),
         all => phrase!("codes.summary", n = solved, all = all).to_string(),
     };
-    let rows = submissions
-        .iter()
-        .zip(verdicts)
-        .enumerate()
-        .map(|(position, (submission, verdict))| row(position, submission, verdict));
-    let heading = |text: &'static str| html! { <th scope="col">{ text }</th> };
     html! {
         <>
-            <p role="status">{ summary }</p>
-            { marks::view(&props.results, &props.send) }
-            if !is_busy { { list_lines(phrase!("codes.unclear").text(), &props.results.unclear) }{ identical_codes(&props.results) } }
-            if !is_busy { { list_lines(phrase!("codes.doubtful").text(), &props.results.doubtful) } }
-            if !verdicts.is_empty() {
-                <h3>{ phrase!("codes.all").text() }</h3>
-                <table>
-                    <thead><tr>{ for [phrase!("codes.name").text(), phrase!("codes.verdict").text(), phrase!("lesson.challenge").text(), phrase!("codes.actions").text(), phrase!("codes.par").text()].map(heading) }</tr></thead>
-                    <tbody>{ for rows }</tbody>
-                </table>
-            }
-            if !is_busy { { list_lines(phrase!("codes.skipped").text(), &props.results.skipped) } }
+            <p role="status" aria-busy={is_busy.to_string()}>{ summary }</p>
+            { marks::column_choice(&results.roster, send) }
+            { marks::view(results, send) }
+            if !is_busy && done > 0 { { draw_skipped(&results.class.skipped) }{ draw_verdicts(results) } }
         </>
     }
 }
 
-/// Draws lines of the pasted text that the lecturer should look at, under the reason.
-fn list_lines(reason: &'static str, rows: &[(usize, String)]) -> Html {
-    let item = |(line, row): &(usize, String)| html! { <li>{ phrase!("codes.line", n = *line).to_string() }{ " " }{ row }</li> };
+fn draw_skipped(lines: &[(Place, String)]) -> Html {
+    let item =
+        |(place, text): &(Place, String)| html! { <li>{ format!("{}: {text}", place.describe()) }</li> };
     html! {
-        if !rows.is_empty() {
-            <p>{ reason }</p>
-            <ul class="skipped-rows">{ for rows.iter().map(item) }</ul>
+        if !lines.is_empty() {
+            <p>{ phrase!("codes.skipped").text() }</p>
+            <ul class="skipped-rows">{ for lines.iter().map(item) }</ul>
         }
     }
 }
 
-/// Draws which rows have the same code, if any do.
-fn identical_codes(Results { submissions, verdicts, .. }: &Results) -> Html {
-    let groups = group_identical(submissions);
-    let item = |group: &Vec<usize>| {
-        let challenge = match &*verdicts[group[0]] {
-            Ok(confirmed) => confirmed.challenge.title.as_str(),
-            Err(_) => submissions[group[0]].challenge(),
-        };
-        let names: Vec<String> =
-            group.iter().map(|at| name_or_number(&submissions[*at].label, *at)).collect();
-        html! { <li><b>{ challenge }</b>{ ": " }{ names.join(", ") }</li> }
-    };
+fn draw_verdicts(Results { roster, judgements, .. }: &Results) -> Html {
+    let headings = [
+        phrase!("codes.name"),
+        phrase!("codes.verdict"),
+        phrase!("lesson.challenge"),
+        phrase!("codes.actions"),
+        phrase!("codes.par"),
+    ];
+    let rows = judgements
+        .iter()
+        .enumerate()
+        .map(|(at, it)| row(name_or_number(roster.get_name(at), at), &it.verdict));
     html! {
-        if !groups.is_empty() {
-            <p>{ phrase!("codes.identical").text() }</p>
-            <ul class="identical-codes">{ for groups.iter().map(item) }</ul>
-        }
+        <>
+            <h3>{ phrase!("codes.all").text() }</h3>
+            <table>
+                <thead><tr>{ for headings.map(|heading| html! { <th scope="col">{ heading.text() }</th> }) }</tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+        </>
     }
 }
 
-fn row(position: usize, submission: &Submission, verdict: &Result<Confirmed, VerifyError>) -> Html {
-    let name = name_or_number(&submission.label, position);
+fn row(name: String, verdict: &Result<Confirmed, VerifyError>) -> Html {
     let cells = match verdict {
         Ok(Confirmed { challenge, grade }) => html! {
             <>

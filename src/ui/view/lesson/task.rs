@@ -63,7 +63,7 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
     let challenge = props.lesson_state.sheet.as_ref().map(|sheet| &sheet.challenge);
     let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
     let earlier = challenge.map(|challenge| earlier_solution(challenge, props));
-    let verdict = html! { <>{ verdict(task, challenge, props) }{ for earlier }{ homework::codes(&props.lesson_state, &props.course) }{ next_challenge(props) }</> };
+    let verdict = html! { <>{ verdict(task, challenge, props) }{ for earlier }{ homework::hand_in(props) }{ next_challenge(props) }</> };
     let help = html! {
         <>
             if at.solution != SolutionState::Closed { <pre>{ strip_expectations(&task.solution).trim_end().to_owned() }</pre> }

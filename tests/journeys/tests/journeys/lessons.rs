@@ -54,7 +54,7 @@ fn a_lesson_can_be_completed_by_keyboard() {
 fn a_challenge_is_solved_and_gives_a_code() {
     journey("a challenge", async |page: Page| {
         let address = page.address().await;
-        page.navigate(&format!("{address}#homework=elect-s3,two-leaders")).await;
+        page.navigate(&format!("{address}#challenge=elect-s3")).await;
         wait_for_heading(&page, "Elect S3").await;
         skip_to_the_end(&page).await;
         page.send_shortcut("3").await;
@@ -66,18 +66,48 @@ fn a_challenge_is_solved_and_gives_a_code() {
             })
             .await;
         assert!(code.starts_with("elect-s3."), "{code}");
-        page.send_shortcut("n").await;
-        wait_for_heading(&page, "Two leaders").await;
-        page.navigate(&format!("{address}#verify={code},{code}")).await;
-        page.wait_for_text("These codes are identical").await;
+        page.navigate(&format!("{address}#verify={code}")).await;
         page.wait_for("its verdict", async |page| {
-            page.text().await.contains("2 of 2 confirmed").then_some(())
+            page.text().await.contains("1 of 1 confirmed").then_some(())
         })
         .await;
         page.click_element(".mark-list tr:last-child button").await;
-        page.wait_for_text("Code 2 · Elect S3").await;
+        page.wait_for_text("Code 1 · Elect S3").await;
         page.click_button("Back to the marks").await;
         page.wait_until("document.activeElement.matches('.mark-list tr:last-child button')").await;
+    });
+}
+
+/// Drops each argument on the page, as a file in Latin-1.
+const DROP_FILES: &str = "const dataTransfer = new DataTransfer();
+    for (const text of arguments) dataTransfer.items.add(new File([Uint8Array.from(text, it => it.charCodeAt(0))], 'mail.eml'));
+    document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));";
+
+#[test]
+fn homework_is_handed_in_under_a_name_and_gets_its_marks() {
+    journey("a hand-in", async |page: Page| {
+        let address = page.address().await;
+        page.navigate(&format!("{address}#homework=elect-s3,two-leaders&ask=Team%20name")).await;
+        wait_for_heading(&page, "Elect S3").await;
+        skip_to_the_end(&page).await;
+        page.send_shortcut("3").await;
+        page.send_shortcut("t").await;
+        page.wait_for_text("Team name").await;
+        page.eval::<()>("document.querySelector('.hand-in input').focus()", vec![]).await;
+        page.type_text("Wei Wang").await;
+        page.wait_for_text("this code for “Wei Wang”").await;
+        let code: String =
+            page.eval("return document.querySelector('.hand-in textarea').value", vec![]).await;
+
+        page.navigate(&format!("{address}#verify")).await;
+        page.wait_for_text("Add files").await;
+        let mail = format!("Hol\u{e1},\r\n> {}=\r\n{}\r\n> {}Bye", &code[..5], &code[5..70], &code[70..]);
+        let class = include_str!("../../../specimens/hand-ins.txt");
+        page.eval::<()>(DROP_FILES, vec![json!(mail), json!(class)]).await;
+        page.wait_for_text("4 students.").await;
+        page.click_element(".mark-list .join").await;
+        page.wait_for_text("You joined 3 rows").await;
+        page.wait_for_text("2 students.").await;
     });
 }
 

@@ -1,197 +1,197 @@
-//! Recognises what each column of a table holds, by its title and by its cells.
+//! The columns of a class's tables, and which of them identify a student.
+//!
+//! Only the teacher ticks columns. A table without a ticked column is read only if it makes no difference which of its
+//! columns were ticked.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::captions::Captions;
-use super::groups::Groups;
-use super::spelling::{fold, may_be_name, may_be_part_of_name, may_be_student_number, remove_accents};
-use crate::lesson::pasted::{Field, MAX_SHORT_CELL_CHARS, Record, Role, asks_for_half_a_name};
+use super::spelling::fold;
+use crate::lesson::pasted::{Author, Class, Title, shorten};
+use crate::words::language::phrase;
 
-/// A column of one table.
-pub(super) struct TableColumn<'a> {
-    pub field: &'a Field,
-    /// The role of its title, corrected by what its cells show.
-    pub role: Role,
-    /// The cells that have text, as they were typed.
-    texts: Vec<&'a str>,
-    /// Each row's cell, without the differences that don't count.
-    pub cells: Vec<String>,
-    pub is_running_number: bool,
-    /// For each row, whether it has a text that few other names share.
-    pub is_own: Vec<bool>,
+/// A longer cell is an answer, and isn't shown as a name.
+const MAX_NAME_CHARS: usize = 60;
+
+/// A column that has text, and isn't for codes. Tables share the columns that have the same title.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Column {
+    /// Its folded title, or else its number. It is the same in every language of the page.
+    pub id: String,
+    pub title: String,
+    /// Its first cell, if it has no title; otherwise empty.
+    pub example: String,
+    /// The number of students that the tables' rows would give if only this column were ticked.
+    pub students: usize,
+    pub is_ticked: bool,
+    /// Its position in the first table that has it, from 1.
+    number: usize,
+    /// Whether most of its cells are short and have no digit or `@`. This only decides how a student's name is shown.
+    pub(super) is_wordy: bool,
 }
 
-impl TableColumn<'_> {
-    pub fn is_filled(&self) -> bool {
-        self.cells.iter().any(|cell| !cell.is_empty())
-    }
-
-    pub fn varies(&self) -> bool {
-        self.cells.iter().any(|cell| *cell != self.cells[0])
-    }
-
-    /// Returns whether it has email addresses, under a title that leaves no doubt.
-    pub(crate) fn has_plain_addresses(&self) -> bool {
-        self.field.is_plain && self.field.role == Role::Address && self.has_mostly(|text| text.contains('@'))
-    }
-
-    pub(crate) fn has_plain_names(&self) -> bool {
-        self.field.is_plain && self.role == Role::Name && self.is_filled()
-    }
-
-    /// Returns whether most of the rows have a text with the form of a full name.
-    pub(crate) fn has_form_of_names(&self) -> bool {
-        2 * self.texts.iter().filter(|text| may_be_name(text)).count() > self.cells.len()
-    }
-
-    /// Returns whether it has full names, addresses or student numbers, by their form.
-    pub(crate) fn may_identify(&self) -> bool {
-        self.has_mostly(|text| may_be_name(text) || may_be_student_number(text) || text.contains('@'))
-    }
-
-    fn has_mostly(&self, has_form: impl Fn(&str) -> bool) -> bool {
-        2 * self.texts.iter().filter(|text| has_form(text)).count() > self.texts.len()
-    }
+/// The columns, and each entry's cells in them.
+pub(super) struct Grid<'a> {
+    pub columns: Vec<Column>,
+    class: &'a Class,
+    /// The position among `columns` of each column of each table.
+    tables: Vec<Vec<usize>>,
 }
 
-/// Returns the columns of a table, and whether plain titles such as "Name" and "Email" settle who a student is.
-///
-/// Nothing is settled if the table has no plain name or address. A plain name beside a running number doesn't settle the
-/// question either, because namesakes then need another column to stay apart. Columns with unknown titles are recognised by
-/// their cells only while nothing is settled, since an address beside a plain name may be a partner's.
-pub(super) fn recognise<'a>(
-    fields: &'a [Field],
-    records: &[&'a Record],
-    captions: &Captions,
-) -> (Vec<TableColumn<'a>>, bool) {
-    let mut columns = Vec::new();
-    for (at, field) in fields.iter().enumerate() {
-        let typed = records.iter().map(|record| record.get_cell(at));
-        let cells = typed.clone().map(fold).collect();
-        let texts = typed.filter(|text| !text.is_empty()).collect();
-        columns.push(TableColumn {
-            field,
-            role: field.role,
-            texts,
-            cells,
-            is_running_number: false,
-            is_own: Vec::new(),
-        });
+impl<'a> Grid<'a> {
+    /// Collects the columns, and ticks those that the teacher has named.
+    pub fn new(class: &'a Class, names: &[String]) -> Grid<'a> {
+        let mut grid = Grid { columns: Vec::new(), class, tables: Vec::new() };
+        let mut known = BTreeMap::new();
+        for titles in &class.tables {
+            let mut ids = BTreeSet::new();
+            let mut positions = Vec::new();
+            for title in titles {
+                let column = Column::new(title, &mut ids);
+                let position = *known.entry(column.id.clone()).or_insert(grid.columns.len());
+                grid.columns.extend((position == grid.columns.len()).then_some(column));
+                positions.push(position);
+            }
+            grid.tables.push(positions);
+        }
+        grid.measure_columns();
+        for name in names {
+            if let Some(position) = find_column(&grid.columns, name) {
+                grid.columns[position].is_ticked = true;
+            }
+        }
+        grid
     }
-    let running_number = find_running_number(&columns);
-    for (at, column) in columns.iter_mut().enumerate() {
-        let is_unknown = column.role == Role::Unknown;
-        column.is_running_number = running_number == Some(at);
-        if column.is_running_number || is_unknown && is_written(column, at, captions) {
-            column.role = Role::Remark;
-        } else if is_unknown && column.is_filled() && column.texts.iter().all(|text| is_time(text)) {
-            column.role = Role::Time;
+
+    fn measure_columns(&mut self) {
+        let mut texts = vec![BTreeSet::new(); self.columns.len()];
+        for entry in &self.class.entries {
+            for (column, cell) in self.list_cells(&entry.author) {
+                texts[column].insert(fold(cell));
+            }
+        }
+        for (column, texts) in self.columns.iter_mut().zip(texts) {
+            let is_wordy = |text: &&String| {
+                text.chars().count() <= MAX_NAME_CHARS
+                    && !text.contains(|it: char| it.is_numeric() || it == '@')
+            };
+            column.students = texts.len();
+            column.is_wordy = 2 * texts.iter().filter(is_wordy).count() > texts.len();
         }
     }
-    let has_lost_id = running_number.is_some_and(|at| fields[at].is_plain);
-    let is_settled = columns.iter().any(TableColumn::has_plain_addresses)
-        || columns.iter().any(TableColumn::has_plain_names) && !has_lost_id;
-    if let Some(at) = find_other_half_of_names(&columns).filter(|_| !is_settled) {
-        columns[at].role = Role::Name;
+
+    /// Returns a row's cells that aren't empty, each with its position among the columns. Other authors have none.
+    pub fn list_cells_as_typed(&self, author: &'a Author) -> Vec<(usize, &'a str)> {
+        let Author::Row { table, cells } = author else { return Vec::new() };
+        let all = self.tables[*table].iter().copied().zip(cells.iter().map(String::as_str));
+        all.filter(|(_, cell)| !cell.is_empty()).collect()
     }
-    let has_names = columns.iter().any(|column| column.role == Role::Name && column.is_filled());
-    let persons = group_by_names(&columns, has_names, records.len());
-    for column in &mut columns {
-        column.is_own = persons.find_own_cells(&column.cells);
-        if column.role == Role::Address && !column.is_own.contains(&true) {
-            column.role = Role::Group;
-        } else if column.role == Role::Unknown && has_names && !is_settled {
-            column.role = guess_role(column, &persons);
+
+    /// Returns only those cells that could identify somebody, and not a dash.
+    pub fn list_cells(&self, author: &'a Author) -> Vec<(usize, &'a str)> {
+        let mut cells = self.list_cells_as_typed(author);
+        cells.retain(|(_, cell)| cell.contains(char::is_alphanumeric));
+        cells
+    }
+
+    /// Returns the texts that identify an author, each with its column if it has one. Empty if nothing does.
+    pub fn identify(&self, author: &'a Author) -> Vec<(Option<usize>, &'a str)> {
+        let text = match author {
+            Author::Sender(sender) => &sender.identity,
+            Author::Line { text, .. } => text,
+            Author::Unknown => return Vec::new(),
+            Author::Row { table, .. } => {
+                let has_tick = self.has_tick(*table);
+                // Without a tick, any column will do, so take one that reads like a name.
+                let wordy = self.tables[*table].iter().find(|column| self.columns[**column].is_wordy);
+                let mut cells = self.list_cells(author);
+                cells.retain(|(column, _)| match has_tick {
+                    true => self.columns[*column].is_ticked,
+                    false => wordy.is_none_or(|wordy| wordy == column),
+                });
+                cells.sort_unstable();
+                return cells.into_iter().map(|(column, cell)| (Some(column), cell)).collect();
+            }
+        };
+        if fold(text).is_empty() { Vec::new() } else { vec![(None, text)] }
+    }
+
+    fn has_tick(&self, table: usize) -> bool {
+        self.tables[table].iter().any(|column| self.columns[*column].is_ticked)
+    }
+
+    /// Returns whether the students depend on a choice that the teacher has yet to make.
+    pub fn needs_choice(&self) -> bool {
+        let entries = &self.class.entries;
+        let nameless =
+            || entries.iter().map(|entry| &entry.author).filter(|it| !matches!(it, Author::Sender(_)));
+        let usual: Vec<String> = nameless().map(|author| make_key(&self.identify(author))).collect();
+        let usual_groups = number_groups(&usual);
+        let open: BTreeSet<usize> = (0..self.tables.len()).filter(|table| !self.has_tick(*table)).collect();
+        let candidates: BTreeSet<usize> = open.iter().flat_map(|table| self.tables[*table].clone()).collect();
+        candidates.into_iter().any(|column| {
+            let mut keys = usual.clone();
+            for (key, author) in keys.iter_mut().zip(nameless()) {
+                if let Author::Row { table, cells } = author
+                    && open.contains(table)
+                    && let Some(own) = self.tables[*table].iter().position(|it| *it == column)
+                {
+                    *key = if cells[own].contains(char::is_alphanumeric) {
+                        fold(&cells[own])
+                    } else {
+                        String::new()
+                    };
+                }
+            }
+            number_groups(&keys) != usual_groups
+        })
+    }
+}
+
+impl Column {
+    /// Makes a column whose id isn't among those of its table yet, and adds that id.
+    fn new(Title { number, text, example }: &Title, ids: &mut BTreeSet<String>) -> Column {
+        let mut title = shorten(text);
+        let mut id = fold(&title);
+        if id.is_empty() {
+            id = number.to_string();
+            title = phrase!("codes.column", n = *number).to_string();
         }
-    }
-    (columns, is_settled)
-}
-
-/// Groups the rows by their names. If no title announces the names, whatever else may tell students apart counts.
-fn group_by_names(columns: &[TableColumn], has_names: bool, rows: usize) -> Groups {
-    let mut persons = Groups::new(rows);
-    let has_plain_names = columns.iter().any(TableColumn::has_plain_names);
-    for column in columns {
-        // "Name2" is typed by hand, and only repeats the "Name" that a form has filled in.
-        let is_repeated = has_plain_names && !column.field.is_plain && column.has_mostly(may_be_name);
-        let may_identify = column.role.is_personal() || column.has_form_of_names();
-        if column.role == Role::Name && !is_repeated || !has_names && may_identify {
-            persons.split(&column.cells);
+        if !ids.insert(id.clone()) {
+            title = format!("{title} ({number})");
+            id = fold(&title);
         }
+        let example = shorten(example);
+        Column { id, title, example, students: 0, is_ticked: false, number: *number, is_wordy: false }
     }
-    persons
-}
 
-/// Returns the role that the cells of a column with an unknown title suggest.
-fn guess_role(column: &TableColumn, persons: &Groups) -> Role {
-    if persons.share_text(&column.cells) || !column.varies() {
-        Role::Unknown
-    } else if column.has_mostly(|text| text.contains('@') && !text.contains(' ')) {
-        Role::Address
-    } else if column.has_mostly(may_be_student_number) {
-        Role::StudentNumber
-    } else {
-        Role::Unknown
+    /// Returns its title, and how many students it would give.
+    pub fn describe(&self) -> String {
+        let title = match self.example.as_str() {
+            "" => self.title.clone(),
+            example => format!("{} ({example})", self.title),
+        };
+        phrase!("codes.column.students", title = title, n = self.students).to_string()
     }
 }
 
-/// Returns the column with an unknown title that completes a lone column of given names or of surnames. Students often
-/// share half a name, so forms ask for both halves.
-fn find_other_half_of_names(columns: &[TableColumn]) -> Option<usize> {
-    let mut names = columns.iter().enumerate().filter(|(_, it)| it.role == Role::Name && it.is_filled());
-    let (at, half) = names.next().filter(|_| names.next().is_none())?;
-    // A title such as "Surname, name" mentions the surname, but its cells have full names.
-    if !asks_for_half_a_name(&half.field.title) || half.has_mostly(may_be_name) {
-        return None;
+/// Returns the position of the column with this title, or else with this number.
+pub fn find_column(columns: &[Column], name: &str) -> Option<usize> {
+    let name = fold(name);
+    let by_title = columns.iter().position(|column| column.id == name || fold(&column.title) == name);
+    by_title.or_else(|| columns.iter().position(|column| column.number.to_string() == name))
+}
+
+/// Returns a text that is the same for equal identities, and empty for none.
+pub(super) fn make_key(identity: &[(Option<usize>, &str)]) -> String {
+    identity.iter().map(|(_, text)| fold(text)).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns for each key the position of the first equal one, or `None` if the key is empty.
+fn number_groups(keys: &[String]) -> Vec<Option<usize>> {
+    let mut firsts = BTreeMap::new();
+    let mut groups = Vec::new();
+    for (position, key) in keys.iter().enumerate() {
+        groups.push((!key.is_empty()).then(|| *firsts.entry(key).or_insert(position)));
     }
-    let fits = |it: &TableColumn| it.role == Role::Unknown && it.has_mostly(may_be_part_of_name);
-    [at.wrapping_sub(1), at + 1].into_iter().find(|at| columns.get(*at).is_some_and(fits))
-}
-
-/// Returns the column that numbers the responses: no number repeats, and the first is small. Some rows may have been deleted.
-///
-/// A class list has small numbers too, but they belong to its students. A table counts as a class list if it has several
-/// columns of codes and no times, or if neither its numbers nor its names are sorted.
-fn find_running_number(columns: &[TableColumn]) -> Option<usize> {
-    let has_times = |it: &TableColumn| it.role == Role::Time || it.has_mostly(is_time);
-    if columns.iter().filter(|it| it.role == Role::Code).count() > 1 && !columns.iter().any(has_times) {
-        return None;
-    }
-    let is_sorted_by_name = columns.iter().any(|column| {
-        column.role == Role::Name
-            && column.is_filled()
-            && column.cells.iter().map(|it| remove_accents(it)).is_sorted()
-    });
-    (0..columns.len()).find(|at| {
-        let column = &columns[*at];
-        // A heading with unknown titles is among the rows.
-        let titles = usize::from(column.texts.first().is_some_and(|text| text.parse::<usize>().is_err()));
-        let numbers: Vec<usize> = column.texts.iter().filter_map(|text| text.parse().ok()).collect();
-        let different: BTreeSet<usize> = numbers.iter().copied().collect();
-        // Microsoft Forms begins with "ID", "Start time" and "Completion time".
-        let times = columns[at + 1..].iter().take_while(|it| it.role == Role::Time).count();
-        let is_from_forms = column.role == Role::Id && times > 1;
-        let is_in_order = is_sorted_by_name || numbers.is_sorted() || numbers.iter().rev().is_sorted();
-        matches!(column.role, Role::Id | Role::Unknown)
-            && different.len() + titles == column.cells.len()
-            && different.first().is_some_and(|first| is_from_forms || is_in_order && *first <= numbers.len())
-    })
-}
-
-/// Returns whether a column has written answers, or says which challenge a code is for.
-fn is_written(column: &TableColumn, position: usize, captions: &Captions) -> bool {
-    let is_long = |text: &&str| text.chars().count() > MAX_SHORT_CELL_CHARS || text.contains('\n');
-    position > 0 && column.texts.iter().any(is_long) || column.has_mostly(|text| captions.has(text))
-}
-
-/// Returns whether a cell has a time of day, or is a date such as 4/1/27.
-fn is_time(text: &str) -> bool {
-    let has_clock = text
-        .as_bytes()
-        .windows(3)
-        .any(|it| it[0].is_ascii_digit() && it[1] == b':' && it[2].is_ascii_digit());
-    let parts: Vec<&str> = text.split(['/', '-']).collect();
-    let is_small = |part: &&&str| part.len() <= 2;
-    let is_date = parts.len() == 3 && parts.iter().filter(is_small).count() >= 2;
-    has_clock || is_date && parts.iter().all(|part| part.len() <= 4 && part.parse::<u16>().is_ok())
+    groups
 }

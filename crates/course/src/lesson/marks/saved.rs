@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::{Challenge, Marks, Roster, escape_formulas, number_repeated_title};
+use super::export::{escape_formulas, number_repeated_title};
+use super::{Challenge, Marks, Roster};
 
 /// Why a file is not just an earlier list of marks.
 #[derive(Debug, PartialEq, Eq)]
@@ -26,7 +27,7 @@ pub fn check_saved_list(text: &str, editions: &[&Challenge], roster: &Roster) ->
     }
     let mut known: Vec<String> = fixed.into_iter().map(String::from).collect();
     known.extend(editions.iter().map(|challenge| challenge.title.clone()));
-    for column in roster.list_columns() {
+    for column in &roster.columns {
         known.extend([column.title.clone(), number_repeated_title(&column.title)]);
     }
     let known: BTreeSet<String> =

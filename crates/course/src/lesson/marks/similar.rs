@@ -1,50 +1,52 @@
-//! Finds the students of a list who may be one person.
+//! Finds the students of a list whose identities are nearly equal.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
-use super::roster::{Entry, Roster, Student, find_part};
-use super::spelling::{blur, fold, list_near_spellings, may_be_name, may_be_student_number};
-use crate::lesson::pasted::{Role, split_words};
+use strsim::osa_distance;
 
-/// If more students share an address or a number, it says nothing about who they are.
-const MAX_SIMILAR_STUDENTS: usize = 5;
+use super::roster::Student;
+use super::spelling::{fold, list_plain_words};
 
-/// What two students have in common.
+/// Each student is compared with at most this many others that look alike, which keeps the time linear.
+const MAX_COMPARED_STUDENTS: usize = 8;
+/// The lengths at which one different letter is a typing error. Shorter texts, such as Wang and Yang, differ on purpose.
+const MISTYPED_LENGTHS: RangeInclusive<usize> = 6..=60;
+
+/// What two identities have in common.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likeness {
-    AddressOrNumber,
-    Name,
-    /// Their names differ by a letter.
-    NearName,
+    /// The same words, apart from accents, punctuation and order: "García, José" and "Jose Garcia".
+    Words,
+    /// The same text in one of several ticked columns.
+    Cell,
+    /// The same letters, after at most one is left out of each.
+    Letters,
 }
 
-/// Returns for each student the others that may be the same person: they share an address or a number, or have nearly the
-/// same name.
-pub(super) fn find(roster: &Roster, students: &[Student]) -> Vec<BTreeSet<usize>> {
-    let mut users: BTreeMap<(Likeness, String), BTreeSet<usize>> = BTreeMap::new();
-    for (at, student) in students.iter().enumerate().filter(|(_, student)| !student.name.is_empty()) {
-        for key in student.entries.iter().flat_map(|entry| list_keys(roster, entry)) {
-            users.entry(key).or_default().insert(at);
+/// Returns for each student the others that may be the same person, but have another identity.
+pub(super) fn find(students: &[Student]) -> Vec<BTreeSet<usize>> {
+    let letters: Vec<String> =
+        students.iter().map(|it| list_plain_words(&it.identity.join(" ")).concat()).collect();
+    let mut groups: BTreeMap<(Likeness, String), BTreeSet<usize>> = BTreeMap::new();
+    for (at, student) in students.iter().enumerate().filter(|(at, _)| !letters[*at].is_empty()) {
+        for key in list_keys(student, &letters[at]) {
+            groups.entry(key).or_default().insert(at);
         }
     }
-    users.retain(|(likeness, text), group| {
-        text.contains(char::is_alphanumeric)
-            && (*likeness == Likeness::Name || group.len() <= MAX_SIMILAR_STUDENTS)
-    });
     let mut similar = vec![BTreeSet::new(); students.len()];
-    for ((likeness, _), group) in &users {
-        // One typing error explains one difference, but not two.
-        let max_differences = match likeness {
-            Likeness::AddressOrNumber => 2,
-            Likeness::Name => 1,
-            Likeness::NearName => 0,
+    for ((likeness, _), group) in &groups {
+        let is_near = |one: usize, other: usize| match likeness {
+            Likeness::Words => true,
+            // A cell that several share is a group or a common surname.
+            Likeness::Cell => group.len() == 2,
+            Likeness::Letters => is_mistyped(&letters[one], &letters[other]),
         };
-        for one in group {
-            for other in group.iter().take(MAX_SIMILAR_STUDENTS).filter(|other| *other != one) {
-                if count_differences(students[*one].entries[0], students[*other].entries[0])
-                    <= max_differences
-                {
-                    similar[*one].insert(*other);
+        for &one in group {
+            for &other in group.iter().take(MAX_COMPARED_STUDENTS) {
+                if students[one].key != students[other].key && is_near(one, other) {
+                    similar[one].insert(other);
+                    similar[other].insert(one);
                 }
             }
         }
@@ -52,38 +54,25 @@ pub(super) fn find(roster: &Roster, students: &[Student]) -> Vec<BTreeSet<usize>
     similar
 }
 
-/// Returns the texts that another row of the same person may have too.
-fn list_keys(roster: &Roster, entry: &Entry) -> Vec<(Likeness, String)> {
-    let mut keys = Vec::new();
-    for cell in &entry.cells {
-        if cell.role.is_personal() {
-            keys.push((Likeness::AddressOrNumber, fold(&cell.text)));
-        } else if find_part(cell.role) == 0 {
-            // A typed list has addresses and numbers among the words of a name.
-            let is_number = |word: &str| cell.role == Role::Name && may_be_student_number(word);
-            let words = split_words(&cell.text).filter(|word| word.contains('@') || is_number(word));
-            keys.extend(words.map(|word| (Likeness::AddressOrNumber, fold(word))));
+/// Returns the texts that a nearly equal identity has too.
+fn list_keys(student: &Student, letters: &str) -> Vec<(Likeness, String)> {
+    let mut words = list_plain_words(&student.identity.join(" "));
+    words.sort_unstable();
+    let mut keys = vec![(Likeness::Words, words.concat()), (Likeness::Letters, letters.to_owned())];
+    if student.identity.len() > 1 {
+        keys.extend(student.identity.iter().map(|cell| (Likeness::Cell, fold(cell))));
+    }
+    if MISTYPED_LENGTHS.contains(&letters.chars().count()) {
+        for (at, letter) in letters.char_indices().filter(|(_, letter)| letter.is_alphabetic()) {
+            keys.push((Likeness::Letters, [&letters[..at], &letters[at + letter.len_utf8()..]].concat()));
         }
     }
-    let name = blur(&guess_name(roster, entry));
-    keys.extend(list_near_spellings(&name).into_iter().map(|spelling| (Likeness::NearName, spelling)));
-    keys.push((Likeness::Name, name));
     keys
 }
 
-/// Returns an entry's name, or in a table without a column of names the ticked cell that is most like a name.
-fn guess_name(roster: &Roster, entry: &Entry) -> String {
-    let name = entry.read(Role::Name);
-    let unknown = entry.cells.iter().filter(|cell| roster.is_ticked(cell) && cell.role == Role::Unknown);
-    let likeliest = unknown.min_by_key(|cell| !may_be_name(&cell.text));
-    likeliest.filter(|_| name.is_empty()).map_or(name, |cell| cell.text.clone())
-}
-
-/// Counts one if two rows have different addresses, and one if they have different numbers.
-fn count_differences(one: &Entry, other: &Entry) -> usize {
-    let differs = |role| {
-        let texts = [one, other].map(|entry| fold(&entry.read(role)));
-        !texts.contains(&String::new()) && texts[0] != texts[1]
-    };
-    usize::from(differs(Role::Address)) + usize::from(differs(Role::StudentNumber) || differs(Role::Id))
+/// Returns whether two texts differ by at most one letter. Digits don't count as mistyped, because they are what tells
+/// students apart: 501 and 502, or `liwei@` and `liwei2@`.
+fn is_mistyped(one: &str, other: &str) -> bool {
+    let list_digits = |text: &str| text.replace(|letter: char| !letter.is_numeric(), "");
+    list_digits(one) == list_digits(other) && osa_distance(one, other) <= 1
 }

@@ -1,215 +1,264 @@
-//! Finds the students' rows in a class's table, so that a row without a code can be refused.
+//! Reads an [outline](super::outline) as a table, by its shape alone. No title and no cell means anything here.
 //!
-//! The other lines of a mail must not be refused. So a paragraph counts as a table only if it has a heading, or if codes
-//! fill one of its cells.
+//! ```text
+//! Homework 3                  skipped
+//! Name,Email,Code             the heading, which is skipped too
+//! Di,di@example.org,          a row without a code
+//! Ann,ann@example.org,CODE    the first row with a code
+//! ```
 
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
 use std::ops::Range;
 
-use super::heading::{Column, Heading};
-use super::labels;
-use super::records::{self, Record};
-use super::rows::{self, Row};
-use super::valid;
+use super::Flaw;
+use super::outline::{CODE, Outline, count_codes, has_text, strip_codes};
 
-/// If several delimiters fit equally well, the last of them is taken.
-pub(super) const DELIMITERS: [char; 8] = ['：', '；', '，', ':', '|', ',', ';', '\t'];
+/// If several fit equally well, the first one counts.
+const SEPARATORS: [u8; 4] = *b"\t;|,";
+/// Each student has a cell for each column, so this limit keeps the memory linear.
+const MAX_COLUMNS: usize = 500;
 
-/// The rows of all tables in a text. Lines are counted from 0.
-#[derive(Default)]
-pub(super) struct Tables {
-    pub students: Vec<Student>,
-    /// The lines whose codes get no name, because quotes leave their row unclear.
-    pub unclear: BTreeSet<usize>,
-    /// The ranges of lines that were read as one row with a line break in a quoted cell, but might be several rows with stray
-    /// quotes. Their codes count, and the teacher is asked to check them.
-    pub doubtful: Vec<Range<usize>>,
-    /// The lines of a spreadsheet's rows and headings. Unlike `Ann:` in a typed list, they name no code on a later line.
-    pub exported: BTreeSet<usize>,
+pub(super) struct Table {
+    /// The columns that have text and aren't for codes.
+    pub columns: Vec<Title>,
+    pub rows: Vec<Row>,
+    /// The records with text that are no student's row, each with the number of its line.
+    pub skipped: Vec<(usize, String)>,
 }
 
-/// A row that may be a student's.
-pub(super) struct Student {
-    pub lines: Range<usize>,
-    pub label: String,
-    pub record: Record,
-    /// Whether the row has cells. Its codes then get its label, even an empty one.
-    pub has_cells: bool,
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Title {
+    /// The column's position in its table, from 1.
+    pub number: usize,
+    /// Empty if the table has no heading.
+    pub text: String,
+    /// The column's first cell, if it has no title; otherwise empty.
+    pub example: String,
 }
 
-impl Tables {
-    pub fn read(lines: &[&str]) -> Tables {
-        let mut tables = Tables::default();
-        tables.add(lines, 0..lines.len(), DELIMITERS.to_vec());
-        tables
-    }
-
-    /// Adds the tables in a range of lines, beginning with the delimiter that fits best.
-    fn add(&mut self, lines: &[&str], range: Range<usize>, mut delimiters: Vec<char>) {
-        delimiters.retain(|delimiter| lines[range.clone()].iter().any(|line| line.contains(*delimiter)));
-        let choose = |read: &dyn Fn(char) -> Option<Vec<Row>>| {
-            let readings = delimiters.iter().filter_map(|delimiter| Some((*delimiter, read(*delimiter)?)));
-            readings.filter(|(_, rows)| paragraphs(rows).any(is_table)).max_by_key(|(_, rows)| rate(rows))
-        };
-        let best = choose(&|delimiter| valid::read(lines, range.clone(), delimiter))
-            .or_else(|| choose(&|delimiter| Some(rows::read(lines, range.clone(), delimiter))));
-        let Some((delimiter, rows)) = best else { return };
-        delimiters.retain(|other| *other != delimiter);
-
-        self.mark_lines(&rows);
-
-        let layout = Layout::of(&rows);
-        let mut heading = None;
-        let mut students = Vec::new();
-        for paragraph in paragraphs(&rows) {
-            let body = layout.find_body(paragraph);
-            if body.is_empty() && paragraph.iter().any(|row| row.has_code) {
-                let range = paragraph[0].lines.start..paragraph[paragraph.len() - 1].lines.end;
-                self.add(lines, range, delimiters.clone());
-                continue;
-            }
-            for (position, row) in
-                paragraph.iter().enumerate().filter(|(_, row)| row.has_text() && !row.is_unclear)
-            {
-                if layout.is_heading(row) {
-                    heading = row.heading.as_ref();
-                } else if body.contains(&position) && !layout.is_title(row) {
-                    students.push((row, heading));
-                }
-            }
-        }
-        self.add_students(&students, matches!(delimiter, ':' | '：'));
-    }
-
-    fn mark_lines(&mut self, rows: &[Row]) {
-        let is_exported = |row: &&Row| row.has_cells() && !row.may_be_prose;
-        if rows.iter().filter(is_exported).any(|row| row.has_code || row.is_certain_heading()) {
-            self.exported.extend(rows.iter().filter(is_exported).flat_map(|row| row.lines.clone()));
-        }
-        self.doubtful.extend(
-            rows.iter().filter(|row| row.needs_check && !row.is_unclear).map(|row| row.lines.clone()),
-        );
-        self.unclear.extend(rows.iter().filter(|row| row.is_unclear).flat_map(|row| row.lines.clone()));
-    }
-
-    fn add_students(&mut self, rows: &[(&Row, Option<&Heading>)], is_list: bool) {
-        let mut records = Vec::new();
-        for table in
-            rows.chunk_by(|(_, one), (_, other)| one.map(std::ptr::from_ref) == other.map(std::ptr::from_ref))
-        {
-            let (_, heading) = table[0];
-            // In a typed list, `Name: Ann` only looks like a heading.
-            let heading = heading.filter(|heading| heading.is_certain || !is_list);
-            records.extend(records::read(
-                &Vec::from_iter(table.iter().map(|(row, _)| *row)),
-                heading,
-                is_list,
-            ));
-        }
-        for (((row, _), label), record) in rows.iter().zip(labels::choose(rows)).zip(records) {
-            self.students.push(Student {
-                lines: row.lines.clone(),
-                label,
-                record,
-                has_cells: row.has_cells(),
-            });
-        }
-    }
+pub(super) struct Row {
+    pub line: usize,
+    /// The text in each of [`Table::columns`].
+    pub cells: Vec<String>,
+    pub code_count: usize,
 }
 
-fn paragraphs(rows: &[Row]) -> impl Iterator<Item = &[Row]> {
-    rows.chunk_by(|above, below| above.lines.end == below.lines.start)
+/// A record as the `csv` crate has read it.
+struct Record {
+    /// Its bytes in the outline.
+    span: Range<usize>,
+    cells: Vec<String>,
 }
 
-/// Returns whether a paragraph is a table. One line such as `Here it is, CODE` doesn't make a table, but two of them do.
-fn is_table(paragraph: &[Row]) -> bool {
-    let weigh = |row: &Row| match row.may_be_prose {
-        true => usize::from(row.has_cell_of_codes() || row.is_certain_heading()),
-        false => 2 * usize::from(row.has_cell_of_codes() || row.heading.is_some()),
+/// Returns the table, or `None` if the text is a plain list.
+///
+/// # Errors
+/// If the table is broken. Holds the number of the line.
+pub(super) fn read(outline: &Outline) -> Result<Option<Table>, (usize, Flaw)> {
+    let text = &outline.text;
+    let rated = SEPARATORS.iter().filter_map(|separator| Some((rate(text, *separator)?, *separator)));
+    let Some((_, separator)) = rated.min_by_key(|(rating, _)| Reverse(*rating)) else { return Ok(None) };
+    let records = parse(text, separator, true);
+    let refuse = |record: &Record, flaw| Err((outline.find_line(record.span.start), flaw));
+    if let Some(record) = records.iter().find(|it| it.swallows_rows(text, separator)) {
+        return refuse(record, Flaw::UnpairedQuote);
+    }
+    let Some(shape) = Shape::find(&records) else { return Ok(None) };
+    let mut rows = Vec::new();
+    let mut skipped = Vec::new();
+    for (position, record) in records.iter().enumerate() {
+        if !shape.is_row(position, record) {
+            let line = outline.find_line(record.span.start);
+            let source = &text[record.span.clone()];
+            skipped.extend(has_text(source).then(|| (line, source.to_owned())));
+        } else if shape.fits(record) {
+            rows.push(record);
+        } else if shape.heading.is_some() {
+            return refuse(record, Flaw::Misaligned);
+        } else {
+            return Ok(None);
+        }
+    }
+    if let Some(record) = rows.iter().find(|record| record.count_used_cells() > MAX_COLUMNS) {
+        return refuse(record, Flaw::TooWide(MAX_COLUMNS));
+    }
+    let columns = shape.list_columns(&rows);
+    let read_row = |record: &&Record| Row {
+        line: outline.find_line(record.span.start),
+        cells: columns.iter().map(|column| strip_codes(record.get(column.number - 1))).collect(),
+        code_count: record.cells.iter().map(|cell| count_codes(cell)).sum(),
     };
-    paragraph.iter().map(weigh).sum::<usize>() >= 2
+    let rows = rows.iter().map(read_row).collect();
+    Ok(Some(Table { columns, rows, skipped }))
 }
 
-/// Returns how well the delimiter of these rows fits. More is better.
-fn rate(rows: &[Row]) -> (bool, usize, usize) {
-    let count = |test: fn(&Row) -> bool| rows.iter().filter(|row| test(row)).count();
-    (rows.iter().any(Row::is_certain_heading), count(Row::has_cell_of_codes), count(Row::has_cells))
+/// Says how well a separator fits: whether all rows with codes are as wide as a heading, and how many lines have a cell for
+/// codes beside one with text. Returns `None` if it makes no table.
+fn rate(text: &str, separator: u8) -> Option<(bool, usize)> {
+    let records = parse(text, separator, true);
+    let with_codes = || records.iter().filter(|record| record.has_code());
+    let heading = Shape::find(&records).and_then(|shape| shape.heading);
+    let is_regular =
+        heading.is_some_and(|(_, heading)| with_codes().all(|it| it.cells.len() == heading.cells.len()));
+    // An unpaired quote hides rows, so lines count too.
+    let lines = parse(text, separator, false);
+    let count = |records: &[Record]| records.iter().filter(|record| record.has_cell_for_codes()).count();
+    let tabular = count(&records).max(count(&lines));
+    (is_regular || tabular > 0 && 2 * tabular >= with_codes().count()).then_some((is_regular, tabular))
 }
 
-/// Where a text has its table.
-struct Layout<'a> {
-    /// The heading above the first code, if there is one.
-    heading: Option<&'a Row>,
-    /// The line of that heading, if it is clear enough that no student can be above it; otherwise 0.
-    end_of_titles: usize,
-    /// The lines on which the first and the last row with a code begin.
-    first_code: usize,
-    last_code: usize,
-    /// Whether it is a typed list, such as `Ann: CODE`, and not a spreadsheet's table.
-    is_list: bool,
+fn parse(text: &str, separator: u8, has_quotes: bool) -> Vec<Record> {
+    let mut builder = csv::ReaderBuilder::new();
+    builder.delimiter(separator).has_headers(false).flexible(true).quoting(has_quotes);
+    let mut reader = builder.from_reader(text.as_bytes());
+    let mut records = Vec::new();
+    let mut record = csv::StringRecord::new();
+    let mut start = 0;
+    // Reading can't fail, because the text is in memory and is UTF-8.
+    while let Ok(true) = reader.read_record(&mut record) {
+        let end = usize::try_from(reader.position().byte()).unwrap_or(text.len());
+        let source = text[start..end].trim_start_matches('\n');
+        let span = end - source.len()..end - source.len() + source.trim_end_matches('\n').len();
+        records.push(Record { span, cells: record.iter().map(String::from).collect() });
+        start = end;
+    }
+    records
 }
 
-impl<'a> Layout<'a> {
-    fn of(rows: &'a [Row]) -> Layout<'a> {
-        let has_code = |row: &&Row| row.has_code && row.has_cells();
-        let first_code = rows.iter().find(has_code).map_or(usize::MAX, |row| row.lines.start);
-        let last_code = rows.iter().rfind(has_code).map_or(0, |row| row.lines.start);
-        let top = || rows.iter().take_while(|row| row.lines.start < first_code);
-        let has_names = |row: &&Row| {
-            !row.may_be_prose && row.heading.as_ref().is_some_and(|it| it.columns.contains(&Column::Name))
-        };
-        let clear = top().find(|row| row.is_certain_heading()).or_else(|| top().find(has_names));
-        // Further up, a line such as `Date: Monday` belongs to a mail.
-        let is_near = |row: &Row| !row.may_be_prose || row.lines.end == first_code;
-        Layout {
-            heading: clear.or_else(|| top().find(|row| row.heading.is_some() && is_near(row))),
-            end_of_titles: clear.map_or(0, |row| row.lines.start),
-            first_code,
-            last_code,
-            is_list: clear.is_none() && rows.iter().filter(has_code).all(|row| row.may_be_prose),
+impl Record {
+    fn get(&self, column: usize) -> &str {
+        self.cells.get(column).map_or("", String::as_str)
+    }
+
+    fn find_code(&self) -> Option<usize> {
+        self.cells.iter().position(|cell| cell.contains(CODE))
+    }
+
+    fn has_code(&self) -> bool {
+        self.find_code().is_some()
+    }
+
+    fn has_cell_for_codes(&self) -> bool {
+        self.cells.iter().any(|cell| is_only_codes(cell)) && self.cells.iter().any(|cell| is_only_text(cell))
+    }
+
+    fn count_texts(&self) -> usize {
+        self.cells.iter().filter(|cell| has_text(cell)).count()
+    }
+
+    /// Returns the number of cells up to the last one that has text or a code.
+    fn count_used_cells(&self) -> usize {
+        self.cells.iter().rposition(|cell| has_text(cell) || cell.contains(CODE)).map_or(0, |last| last + 1)
+    }
+
+    /// Returns whether a stray quote has made one record of several lines. The `csv` crate accepts any quotes.
+    fn swallows_rows(&self, text: &str, separator: u8) -> bool {
+        let source = &text[self.span.clone()];
+        let separator = char::from(separator);
+        // Two stray quotes can make a valid cell.
+        let is_whole_row =
+            |line: &&str| line.contains(CODE) && line.split(separator).count() == self.cells.len();
+        source.contains('\n')
+            && (!is_well_quoted(source, separator) || source.lines().filter(is_whole_row).count() > 1)
+    }
+}
+
+fn is_only_codes(cell: &str) -> bool {
+    cell.contains(CODE) && !has_text(cell)
+}
+
+fn is_only_text(cell: &str) -> bool {
+    !cell.contains(CODE) && has_text(cell)
+}
+
+/// Returns whether every quote encloses a whole cell, or is doubled within such a cell (RFC 4180).
+fn is_well_quoted(record: &str, separator: char) -> bool {
+    let mut is_quoted = false;
+    for (at, _) in record.match_indices('"') {
+        let outside =
+            if is_quoted { record[at + 1..].chars().next() } else { record[..at].chars().next_back() };
+        if outside.is_some_and(|letter| letter != separator && letter != '"') {
+            return false;
         }
+        is_quoted = !is_quoted;
     }
+    !is_quoted
+}
 
-    fn is_heading(&self, row: &Row) -> bool {
-        row.is_certain_heading() || self.heading.is_some_and(|heading| heading.cells == row.cells)
-    }
+/// What the first row with a code says about a table.
+struct Shape<'a> {
+    /// That row's position among the records.
+    first: usize,
+    /// The column of that row's first code.
+    code_column: usize,
+    /// The heading, with its position among the records.
+    heading: Option<(usize, &'a Record)>,
+    /// The number of cells in the heading, or else in that row.
+    width: usize,
+}
 
-    fn is_title(&self, row: &Row) -> bool {
-        let is_greeting =
-            self.heading.is_none() && row.lines.start < self.first_code && row.is_part_of_mail();
-        is_greeting || row.lines.start < self.end_of_titles
-    }
-
-    /// Returns the positions of the rows in a paragraph that belong to the table.
-    fn find_body(&self, paragraph: &[Row]) -> Range<usize> {
-        if !is_table(paragraph) && !self.is_continued_by(paragraph) {
-            return 0..0;
-        }
-        // Under a heading, every line is a row. Around a mere list, a line without cells is more likely a signature.
-        let is_row = |row: &Row| {
-            row.has_cells()
-                || !self.is_list
-                    && (self.is_under_heading(row) || row.may_be_name() && !row.is_part_of_mail())
-        };
-        let first = paragraph.iter().position(is_row).unwrap_or_default();
-        first..paragraph.iter().rposition(is_row).map_or(0, |last| last + 1)
-    }
-
-    /// Returns whether a paragraph has further rows of the table, which only a blank line separates from the others.
-    fn is_continued_by(&self, paragraph: &[Row]) -> bool {
-        let fits = |row: &Row| {
-            let is_like_heading =
-                self.heading.is_some_and(|it| it.may_be_prose && it.cells.len() == row.cells.len());
-            let is_inside = self.is_under_heading(row) && row.lines.start <= self.last_code;
-            match row.has_cells() {
-                true => !row.may_be_prose || is_like_heading || is_inside,
-                false => is_inside && row.may_be_name(),
+impl<'a> Shape<'a> {
+    /// Returns `None` if no record has a code.
+    ///
+    /// The heading is the fullest record above that row, preferably of the same width. Of equally full ones, it is the
+    /// first after the last empty row, because some forms add further rows of titles below it.
+    fn find(records: &'a [Record]) -> Option<Shape<'a>> {
+        let first = records.iter().position(Record::has_code)?;
+        let code_column = records[first].find_code()?;
+        let row_width = records[first].cells.len();
+        let mut best = None;
+        let mut heading = None;
+        let mut gaps = 0;
+        for (position, record) in records[..first].iter().enumerate() {
+            let follows_empty_line = position > 0 && record.span.start > records[position - 1].span.end + 1;
+            gaps += usize::from(follows_empty_line || record.count_texts() == 0);
+            let rating = Some((record.cells.len() == row_width, record.count_texts(), gaps));
+            let is_student = record.cells.get(code_column).is_some_and(|cell| !has_text(cell));
+            if record.count_texts() > 1 && !is_student && rating > best {
+                best = rating;
+                heading = Some((position, record));
             }
-        };
-        !self.is_list && !paragraph[0].is_part_of_mail() && paragraph.last().is_some_and(fits)
+        }
+        let width = heading.map_or(row_width, |(_, heading)| heading.cells.len());
+        Some(Shape { first, code_column, heading, width })
     }
 
-    fn is_under_heading(&self, row: &Row) -> bool {
-        self.heading.is_some_and(|heading| heading.lines.start < row.lines.start)
+    /// Returns whether a record is a student's, and not a title, a heading or a remark below the table.
+    fn is_row(&self, position: usize, record: &Record) -> bool {
+        if record.has_code() {
+            return true;
+        }
+        if record.cells.len() < 2 || record.count_texts() == 0 {
+            return false;
+        }
+        match self.heading {
+            Some((_, heading)) if position > self.first => record.cells != heading.cells,
+            Some((above, _)) => position > above && !has_text(record.get(self.code_column)),
+            None => position > self.first && record.cells.len() == self.width,
+        }
+    }
+
+    /// Returns whether a row's cells are in their columns. A row may lack its last cells, or have further codes after them.
+    fn fits(&self, record: &Record) -> bool {
+        let has_surplus_text = record.cells.iter().skip(self.width).any(|cell| has_text(cell));
+        let is_in_place =
+            |column: usize| column == self.code_column && column < self.width && record.cells.len() > 1;
+        record.cells.len() == self.width || !has_surplus_text && record.find_code().is_none_or(is_in_place)
+    }
+
+    /// Returns the columns that have text, except for those in which students paste their codes.
+    fn list_columns(&self, rows: &[&Record]) -> Vec<Title> {
+        let mut columns = Vec::new();
+        for column in 0..self.width.min(MAX_COLUMNS) {
+            let cells = || rows.iter().map(|row| row.get(column));
+            let codes = cells().filter(|cell| is_only_codes(cell)).count();
+            let texts = cells().filter(|cell| is_only_text(cell)).count();
+            let is_for_codes = codes > 0 && (column == self.code_column || codes >= texts);
+            let Some(first) = cells().find(|cell| has_text(cell)).filter(|_| !is_for_codes) else { continue };
+            let text = self.heading.map_or("", |(_, heading)| heading.get(column).trim()).to_owned();
+            let example = if text.is_empty() { strip_codes(first) } else { String::new() };
+            columns.push(Title { number: column + 1, text, example });
+        }
+        columns
     }
 }

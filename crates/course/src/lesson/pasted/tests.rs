@@ -1,31 +1,189 @@
-//! Tests that every student in a pasted text is reported, and nothing else.
+//! Tests that every code in a text is found, whole or as damaged, and stays with its own row or line.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 
 use super::*;
+use crate::lesson::code::Code;
 
 const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoyOTEyNi8x";
 
-/// Returns the labels in a text in which `#` stands for an intact code. A label gets a `!` if its code can't be read.
+fn hand_in(identity: &str) -> String {
+    let challenges = vec![("elect-s3".into(), Some(CODE.into())), ("hand-over".into(), None)];
+    HandIn { sender: Sender { identity: identity.into(), browser_mark: 7 }, challenges }.print()
+}
+
+fn read(text: &str) -> Result<Class, Refusal> {
+    Class::read([&Source::pasted(text.replace('#', CODE).replace('§', "#"))])
+}
+
+/// Describes each entry of a text in which `#` stands for a result code: its author, and a sign for each submission. That
+/// is `+` for an intact code, `!` for a damaged one, and `-` for none.
 fn report(text: &str) -> Vec<String> {
-    let mark = |it: Submission| it.label + if Code::read(&it.code).is_ok() { "" } else { "!" };
-    submissions(&text.replace('#', CODE)).into_iter().map(mark).collect()
+    let class = read(text).unwrap_or_else(|refusal| panic!("{text}: {}", refusal.describe()));
+    let sign = |submission: &Submission| match submission {
+        Submission::Code(code) if Code::read_bare(code).is_ok() => '+',
+        Submission::Code(_) | Submission::Unreadable(_) => '!',
+        Submission::Missing => '-',
+    };
+    let describe = |entry: &Entry| {
+        let author = match &entry.author {
+            Author::Sender(sender) => format!("<{}>", sender.identity),
+            Author::Row { cells, .. } => format!("[{}]", cells.join("/")),
+            Author::Line { text, .. } => text.clone(),
+            Author::Unknown => "?".into(),
+        };
+        author + &String::from_iter(class.submissions[entry.submissions.clone()].iter().map(sign))
+    };
+    class.entries.iter().map(describe).collect()
+}
+
+fn wrap(text: &str, width: usize, gap: &str) -> String {
+    text.as_bytes().chunks(width).map(|line| str::from_utf8(line).unwrap()).collect::<Vec<_>>().join(gap)
 }
 
 #[test]
-fn a_row_is_reported_wherever_its_code_is_cut() {
-    for delimiter in [",", ";", "\t", " | "] {
-        for length in 0..CODE.len() {
-            let text = format!("team,code\r\nRed,#\r\nGrey,{}\r\n", &CODE[..length]).replace(',', delimiter);
-            let rows = report(&text);
-            assert!(
-                rows.len() == 2 && rows[1].starts_with("Grey") && rows[1].ends_with('!'),
-                "{text}: {rows:?}"
-            );
+fn a_hand_in_is_one_word_and_keeps_its_codes() {
+    let code = hand_in(" José 李 ");
+    assert!(code.chars().all(|letter| letter.is_ascii_alphanumeric()), "{code}");
+    let class = read(&code).unwrap();
+    assert_eq!(class.submissions, [Submission::Code(CODE.into())]);
+    assert_eq!(class.assigned, ["elect-s3", "hand-over"]);
+    assert_eq!(
+        class.entries[0].author,
+        Author::Sender(Sender { identity: "José 李".into(), browser_mark: 7 })
+    );
+}
+
+#[test]
+fn a_very_repetitive_solution_can_be_read_back() {
+    let code = format!("elect-s3.{}", "AAAA".repeat(5_000));
+    let sender = Sender { identity: "Ann".into(), browser_mark: 7 };
+    let text = HandIn { sender, challenges: vec![("elect-s3".into(), Some(code.clone()))] }.print();
+    assert_eq!(read(&text).unwrap().submissions, [Submission::Code(code)]);
+}
+
+#[test]
+fn a_hand_in_survives_any_line_break_at_any_column() {
+    let gaps = [
+        "\n",
+        "\r\n",
+        " \r\n> > ",
+        "=\r\n",
+        "=20\n",
+        "=0D=0A=\n> ",
+        "<br>",
+        "<wbr/>",
+        "<b=\nr>&g=\nt; ",
+        "%0A",
+        "</div><div class=3D\"a\">",
+        "\\r\\n",
+        "\u{200b}",
+        "-\n",
+        "\0",
+        "&§8203;",
+        "\"\n\"",
+    ];
+    let code = hand_in("Ann");
+    for gap in gaps {
+        for width in [1, 2, 7, 72, 76] {
+            let text = format!("Dear Professor,\n{}\nBye", wrap(&code, width, gap));
+            assert_eq!(report(&text), ["<Ann>+"], "{gap:?} after {width}");
         }
     }
 }
 
 #[test]
-fn a_damaged_code_is_reported_outside_a_table_too() {
+fn the_text_around_a_hand_in_plays_no_part() {
+    let forms = [
+        "Bo:*Thanks",
+        "code*",
+        "*2027",
+        "Bo,\"a \"\"*\"\"\",x",
+        "\"Bo,*\nCy,\"x",
+        "<td>*</td>",
+        "<*>",
+        "'=*",
+        "_*_",
+        "{\"a\":\"\\n*\"}",
+        "my-code.*",
+        "<a href=\"x/§verify=*\">here</a>",
+        "R&D *;",
+        "done.Alternatively *",
+        "*\n> *",
+        "Name,Code\nBo,\nCy,*",
+        "Message-ID: <a-b.AB12@x.org>\nhttps://x.org/a-b.AbC9 *",
+    ];
+    for form in forms {
+        assert_eq!(report(&form.replace('*', &hand_in("Ann"))), ["<Ann>+"], "{form}");
+    }
+    assert_eq!(report(&(hand_in("Ann").to_uppercase() + &hand_in("Bo"))), ["<Ann>+", "<Bo>+"]);
+    let latin =
+        Source { name: "a".into(), text: format!("Ren\u{fffd},{}", hand_in("René")), is_damaged: true };
+    assert_eq!(Class::read([&latin]).unwrap().submissions.len(), 1);
+}
+
+#[test]
+fn a_mail_may_have_its_text_and_its_attachments_in_base64() {
+    let part = |text: &str| {
+        let body = wrap(&STANDARD.encode(text), 76, "\r\n");
+        format!("--b\r\nContent-Transfer-Encoding: BASE64\r\nContent-Type: text/plain\r\n\r\n{body}\r\n")
+    };
+    let mail = format!(
+        "From: Cy\r\n\r\n{}{}--b--",
+        part(&format!("¡Hola! {}", hand_in("Ann"))),
+        part(&hand_in("Bo"))
+    );
+    assert_eq!(report(&mail), ["<Ann>+", "<Bo>+"]);
+    assert_eq!(Source::pasted(mail).condense().text, format!("{}\n{}", hand_in("Ann"), hand_in("Bo")));
+    assert_eq!(report(&(part("\u{1}PNG a-b.AB12") + &part(&hand_in("Bo")))), ["<Bo>+"]);
+    assert_eq!(report(&format!("Content-Transfer-Encoding: base64\n\n{}", hand_in("Bo"))), ["<Bo>+"]);
+    let cut = Source::pasted(part(&hand_in("Bo")[..70]));
+    assert_eq!(report(&cut.condense().text), ["<Bo>!"]);
+}
+
+#[test]
+fn every_cut_and_every_changed_letter_of_a_hand_in_is_reported() {
+    let code = hand_in("Bo");
+    let check = |damaged: &str| {
+        let found = report(&format!("{}\nhere: {damaged} thanks\n{}", hand_in("Ann"), hand_in("Cy")));
+        assert!(
+            found == ["<Ann>+", "<Bo>!", "<Cy>+"] || found == ["<Ann>+", "?!", "<Cy>+"],
+            "{damaged}: {found:?}"
+        );
+    };
+    for at in 0..code.len() {
+        let other = if code[at..].starts_with('q') { "z" } else { "q" };
+        check(&[&code[..at], other, &code[at + 1..]].concat());
+        check(&[&code[..at], &code[at + 1..]].concat());
+        if at >= 10 {
+            check(&code[..at]);
+            check(&code[code.len() - at..]);
+        }
+    }
+    check(&code[20..code.len() - 20]);
+    assert_eq!(report(&code[..50]), ["<Bo>!"], "the beginning still says whom to ask");
+    assert_eq!(report(&format!("{}\n{}", &code[..90], &hand_in("Cy")[30..])), ["<Bo>!", "?!"]);
+}
+
+#[test]
+fn in_a_list_only_its_own_line_names_a_code() {
+    let (head, tail) = CODE.split_at(20);
+    let text = format!(
+        "Dear Professor,\n#\nAnn Lee: #, #\n#\nLee, Bo: #\n# - Cy\n> Di {head}\n> {tail}\nhttps://x.org/?lang=es§verify=#\nBye"
+    );
+    assert_eq!(report(&text), ["+", "Ann Lee++", "+", "Lee, Bo+", "Cy+", "Di+", "+"]);
+    let skipped = read(&text).unwrap().skipped;
+    assert_eq!(
+        Vec::from_iter(skipped.iter().map(|(place, text)| (place.line, &**text))),
+        [(1, "Dear Professor,"), (10, "Bye")]
+    );
+    assert_eq!(report("Ann,#\nLee, Bo,#"), ["Ann+", "Lee, Bo+"]);
+    assert_eq!(report("no code"), ["?!"]);
+}
+
+#[test]
+fn a_damaged_result_code_is_reported() {
     let damaged = [
         CODE[..20].to_owned(),
         format!("{}…", &CODE[..12]),
@@ -36,212 +194,65 @@ fn a_damaged_code_is_reported_outside_a_table_too() {
         CODE.replace(".A", ".B"),
     ];
     for code in damaged {
-        assert_eq!(report(&format!("Ann #\nBo {code}\nCy #")), ["Ann", "Bo!", "Cy"], "{code}");
+        assert_eq!(report(&format!("Ann #\nBo {code}\nCy #")), ["Ann+", "Bo!", "Cy+"], "{code}");
+    }
+    for length in 0..CODE.len() {
+        let rows = report(&format!("team,code\nRed,#\nGrey,{}\n", &CODE[..length]));
+        assert!(rows == ["[Red]+", "[Grey]!"] || rows == ["[Red]+", "[Grey]-"], "{length}: {rows:?}");
     }
 }
 
 #[test]
-fn rows_without_a_code_are_reported_in_their_place() {
-    assert_eq!(report("Ann,\nBo,#\nCy\nDi,sick\n,\nEd,#"), ["Ann!", "Bo", "Cy!", "Di sick!", "Ed"]);
-    assert_eq!(report("| name | code |\n|---|---|\n| Ann | |\n| Bo | `#` |"), ["Ann!", "Bo"]);
-    assert_eq!(report("Ann: #\nBo:\nCy: #\nDi:\n#"), ["Ann", "Bo!", "Cy", "Di"]);
-    assert_eq!(report("王芳，#\nLi，#\n李明，"), ["王芳", "Li", "李明!"]);
-}
-
-#[test]
-fn the_titles_above_a_heading_are_skipped() {
-    for titles in ["Homework 2,,", "Homework 2", "Homework 2,,\n,,\nDue,2026-11-01,", ",Results,"] {
-        let text = format!("{titles}\nName,Code,Date\nAnn,,\nBo,#,May");
-        assert_eq!(report(&text), ["Ann!", "Bo"], "{titles}");
-    }
-    assert_eq!(report("Homework 2;\nCode;Name\n#;Ann"), ["Ann"]);
-    assert_eq!(report("Ann,\nDi,sick\nBo,#"), ["Ann!", "Di sick!", "Bo"]);
-}
-
-#[test]
-fn prose_names_and_remarks_are_not_taken_for_missing_codes() {
-    assert_eq!(report("Hello,\nI solved elect-s3. See elect-s3.txt\nHere, #\nThanks,\nAnn"), ["Here"]);
-    assert_eq!(report("Dear all,\n\nname,code\nAnn,#\n\nRegards,\nBo"), ["Ann"]);
-    assert_eq!(report("ann-marie.Abel,jo-ann.A@example.org,#").len(), 1);
-    assert_eq!(report("name,code,remark\nAnn,#,\"hard\nbut, well, fun\"\nBo,#,"), ["Ann", "Bo"]);
-}
-
-fn skipped(text: &str) -> Vec<String> {
-    read_class(&text.replace('#', CODE)).skipped.iter().map(|(line, row)| format!("{line} {row}")).collect()
-}
-
-#[test]
-fn a_row_that_may_be_a_student_is_never_a_heading() {
-    for excuse in ["Absent", "N/A", "-", "No code", "Code missing", "Email", "缺席"] {
-        let di = format!("Di {excuse}!");
-        assert_eq!(report(&format!("Ann,\nDi,{excuse}\nBo,#")), ["Ann!", &di, "Bo"]);
-        assert_eq!(report(&format!("Di: {excuse}\nAnn: #\nBo: #")), [&di, "Ann", "Bo"]);
-        assert_eq!(report(&format!("Name,Code,\nAnn,{excuse},May\nBo,#,May")), ["Ann!", "Bo"]);
-    }
-    assert_eq!(report("Student 1,Absent\nStudent 2,#"), ["Student 1 Absent!", "Student 2"]);
-    assert_eq!(report("Ann,Student,\nBo,Student,#"), ["Ann Student!", "Bo Student"]);
-    assert_eq!(report("Ann\nBo\t#\nCy"), ["Ann!", "Bo", "Cy!"]);
-    assert_eq!(report("Name,Code\nAnn,\nBo,Absent"), ["Ann!", "Bo!"]);
-}
-
-#[test]
-fn every_skipped_row_is_named() {
-    let text = "Homework 2,\n\nName,Code\nAnn,#\nCode,Name\n#,Bo\n\nRegards,\nCy";
-    assert_eq!(report(text), ["Ann", "Bo"]);
-    assert_eq!(skipped(text), ["1 Homework 2,", "3 Name,Code", "5 Code,Name", "8 Regards,", "9 Cy"]);
-    let mail = "From: Ann\nDate: Monday\n\nGood morning,\n\nfirst: #\nsecond: #\n\nPS: it was fun";
-    assert_eq!(report(mail), ["first", "second"]);
-    assert_eq!(skipped(mail), ["1 From: Ann", "2 Date: Monday", "4 Good morning,", "9 PS: it was fun"]);
-    assert!(skipped("Ann\n#\n\n---\n> Bo #").is_empty());
-}
-
-#[test]
-fn a_student_outside_any_recognised_table_is_named_as_skipped() {
-    for (text, line) in [
-        ("Name, Code\n\nAnn, #\n\nBob, none\n\nCy, #", "5 Bob, none"),
-        ("Name, Code\nAnn, #\n\nCy, #\nBob", "5 Bob"),
-        ("Ann; #\nCy; #\n\nBob; absent", "4 Bob; absent"),
-        ("Teilnehmer\tAbgabe\nAnn\tMein Code: #\nBob\t\nCy\tCode #", "3 Bob"),
-        ("Ann #\nBob\nCy #", "2 Bob"),
-    ] {
-        assert!(skipped(text).contains(&line.into()), "{text}: {:?}", skipped(text));
-    }
-}
-
-#[test]
-fn a_row_with_cells_borrows_no_name() {
-    for delimiter in ["\t", ",", ";", ", ", " | ", ": ", "，"] {
-        let with = |text: &str| text.replace('~', delimiter);
-        assert_eq!(report(&with("Ann~#\nCy~#\nBob~\n~#")), ["Ann", "Cy", "Bob!", ""], "{delimiter}");
-        for text in ["Bob~\n~#", "~Bob\n#~"].map(with) {
-            assert_eq!((report(&text), skipped(&text).len()), (vec![String::new()], 1), "{text}");
-        }
-    }
-    assert_eq!(report("Name,Code\n#\nBob,\n#"), ["", "Bob!", ""]);
-    assert_eq!(report("Bob\n,#\n#"), ["", ""]);
-    assert_eq!(report("Ann\t#\nBob\n\t#"), ["Ann", "Bob!", ""]);
-    assert_eq!(report("Ann, #\nCy, #\nBob,\n#"), ["Ann", "Cy", "Bob"], "a mail has wrapped the line");
-}
-
-#[test]
-fn a_list_may_indent_its_codes_and_end_them_with_commas() {
-    for codes in ["#,\n#", "#;\n#;", "#,#", "\t#\n\t#", "\t#,\n\t#", "#\t\n#", "#，\n#"] {
-        for (name, label) in [("Ann", "Ann"), ("Ann:", "Ann"), ("Lee, Ann", "Lee Ann")] {
-            let text = format!("{name}\n{codes}\nBo\n{codes}");
-            assert_eq!(report(&text), [label, label, "Bo", "Bo"], "{text}");
+fn a_table_is_read_with_any_separator_and_whatever_is_above_its_heading() {
+    let tops = [
+        "",
+        "\n\n",
+        "Homework 3\n",
+        "Homework 3,,\n,,\n",
+        "Course,Raft,2027\n\n",
+        "Raft, week 3, part 1, late\n",
+    ];
+    for separator in [",", ";", "\t", "|"] {
+        for top in tops {
+            let table = "Name,Mail,Code\nDi,d@x,\n\"Lee, Ann\",a@x,\"#\n#\"\n,,\nBo,b@x,here: #\nCy,c@x,#,#\nEd,e@x,sorry\nEnd";
+            let text = format!("{top}{table}").replace(',', separator);
+            let ann = format!("[Lee{separator} Ann/a@x]++");
+            assert_eq!(report(&text), ["[Di/d@x]-", &ann, "[Bo/b@x]+", "[Cy/c@x]++", "[Ed/e@x]-"], "{text}");
+            let titles = read(&text).unwrap().tables.remove(0);
+            assert_eq!(Vec::from_iter(titles.iter().map(|title| &*title.text)), ["Name", "Mail"], "{text}");
         }
     }
 }
 
-fn list_unclear(text: &str) -> Vec<usize> {
-    read_class(&text.replace('#', CODE)).unclear.iter().map(|(line, _)| *line).collect()
+#[test]
+fn further_rows_of_titles_are_no_students() {
+    let text = "Q1,Q2\nYour name,Your code\n\"{\"\"ImportId\"\":\"\"QID1\"\"}\",\"{\"\"ImportId\"\":\"\"QID2\"\"}\"\nAnn,#\nQ1,Q2\nBo,#";
+    assert_eq!(report(text), ["[Ann]+", "[Bo]+"]);
+    assert_eq!(Vec::from_iter(read(text).unwrap().skipped.iter().map(|(place, _)| place.line)), [1, 2, 3, 5]);
 }
 
 #[test]
-fn an_unpaired_quote_moves_no_code_to_another_name() {
-    for (rows, labels, unclear) in [
-        ("Ann~\"Raft is~#\nBo~no~#\nCy~\"a\nb\"~#", &["Ann", "Bo", "Cy"][..], &[][..]),
-        ("Ann~\"Raft is~#\nBo~it is 5\"~#\nCy~no~#", &["", "", "Cy"], &[2, 3]),
-        ("Ann~\"Raft is~\nBo\"~no~#", &["Ann!", ""], &[3]),
-        ("Ann~\"a\nb~#\nBo~no~#", &["Ann!", "", "Bo"], &[3]),
-        ("Ann~a\nb\"~#\nBo~no~#", &["Ann!", "", "Bo"], &[3]),
-    ] {
-        for delimiter in ["\t", ",", ";", ", "] {
-            // The last line makes it no valid table, even where two stray quotes pair up.
-            let text =
-                format!("Name~Answer~Code\n{rows}\n\nThanks for marking these.").replace('~', delimiter);
-            assert_eq!(report(&text), labels, "{text}");
-            assert_eq!(list_unclear(&text), unclear, "{text}");
-        }
-    }
-    assert_eq!(skipped("Ann,#,\"oops\nBo,,\nCy,,5\"\nDi,#"), ["2 Bo,,", "3 Cy,,5\""]);
+fn a_hand_in_among_nameless_codes_keeps_its_own_name() {
+    let text = format!("Name,Code\nAnn,{}\nBo,#\nCy,{} #", hand_in("A. Lee"), hand_in("Di"));
+    assert_eq!(report(&text), ["<A. Lee>+", "[Bo]+", "<Di>+", "[Cy]+"]);
 }
 
 #[test]
-fn a_valid_record_that_could_be_two_rows_is_listed_and_credited_unless_its_answer_has_a_code() {
-    let logs = "Name,Answer,Code\nAnn,\"S1 has 1,1,2\nS3 has 1,1,3\",#\nBo,\"one\ntwo\",#";
-    assert_eq!(report(logs), ["Ann", "Bo"]);
-    assert_eq!(report(&format!("Homework 2\n{logs}")), ["Ann", "Bo"], "a title changes nothing");
-    let doubtful = read_class(&logs.replace('#', CODE)).doubtful;
-    assert_eq!(doubtful, [(2, format!("Ann,\"S1 has 1,1,2 ↵ S3 has 1,1,3\",{CODE}"))]);
-    let stray = "Name,Answer,Code\nAnn,\"Raft is,#\nBo,it is 5\",#\nCy,no,#";
-    assert_eq!(report(stray), ["", "", "Cy"]);
-    assert_eq!(list_unclear(stray), [2, 3]);
-}
-
-#[test]
-fn commas_in_a_properly_quoted_cell_leave_nothing_unclear() {
-    for answer in ["Well, a\nb, c", "S1,S2,S3\nwin", "It is\nS1,S2", "Hello,\nit is lost, I think"] {
-        assert_eq!(report(&format!("Name,Answer,Code\nAnn,\"{answer}\",#")), ["Ann"], "{answer}");
+fn a_broken_table_is_refused_with_its_line() {
+    let tables = [
+        ("Name,Code\nDi,#\n\"Ann,#\nBo,#", 3, Flaw::UnpairedQuote),
+        ("Name,Answer,Code\n\nAnn,\"Raft is,#\nBo,\"x\",#", 3, Flaw::UnpairedQuote),
+        ("Ann\t\"Raft is\t#\nBo\tit is 5\"\t#", 1, Flaw::UnpairedQuote),
+        ("Name,Code\nBo,#\nLee, Ann,#", 3, Flaw::Misaligned),
+        ("Name,Code\nLee, Ann,#\nBo,#", 2, Flaw::Misaligned),
+        ("Name;Mail;Code\nBo;b@x;#\na@x;#", 3, Flaw::Misaligned),
+    ];
+    for (text, line, flaw) in tables {
+        let refusal = read(text).expect_err(text);
+        assert_eq!((refusal.place.line, refusal.flaw), (line, flaw), "{text}");
     }
     assert_eq!(
-        report("Name,Code\nAnn,\"#,\n#,\n#\"\nBo,\"first, #\nsecond, #\""),
-        ["Ann", "Ann", "Ann", "Bo", "Bo"]
+        report("Name,Answer,Code\nAnn,a 5\" disk,#\nBo,\"1,2\n3\",#"),
+        ["[Ann/a 5\" disk]+", "[Bo/1,2\n3]+"]
     );
-}
-
-#[test]
-fn each_code_in_a_cell_gets_the_name_of_its_row() {
-    for delimiter in [",", ";", "\t", ", "] {
-        for gap in ["\n", "\r\n", "\n\n", " ", ", ", ";", "\nand then: "] {
-            let text = "Name|Result codes|Why?\nAnn|\"#~#~#\"|It is lost.\nBo|\"#~#x\"|No idea.\nCy||Late.";
-            let text = text.replace('|', delimiter).replace('~', gap);
-            assert_eq!(report(&text), ["Ann", "Ann", "Ann", "Bo", "Bo!", "Cy!"], "{text}");
-        }
-    }
-    assert_eq!(report("Ann,\"#\n#\"\nBo,"), ["Ann", "Ann", "Bo!"]);
-    assert_eq!(report("Ann\n#, #\nBo\n  #\nCy"), ["Ann", "Ann", "Bo"]);
-}
-
-#[test]
-fn the_heading_says_where_the_name_is() {
-    assert_eq!(
-        report("ID,Start time,Email,Name,Code\n1,10:02,a@example.org,Ann,#\n2,10:03,b@example.org,,#"),
-        ["Ann", "b@example.org"]
-    );
-    assert_eq!(report("First name;Last name;File name;Task\nAnn;Lee;a.txt;mine is #"), ["Ann Lee"]);
-    assert_eq!(report("回答,姓名,成绩码\n很难，但有趣,王芳,#"), ["王芳"]);
-    assert_eq!(report("Name,Code\nLee, Ann,#\n\"Lee, Bo\",#\nCy,\n,#"), ["Lee Ann", "Lee Bo", "Cy!", ""]);
-}
-
-#[test]
-fn two_students_never_share_a_label() {
-    assert_eq!(report("Name,Student ID,Code\nLi,7,#\nLi,8,#\nBo,9,#"), ["Li 7", "Li 8", "Bo"]);
-    assert_eq!(report("Name,Room,Code,Answer\nLi,A,#,yes\nLi,B,#,no"), ["Li A", "Li B"]);
-    for length in [10, 30, 200] {
-        let long = "word ".repeat(length);
-        for row in ["~?,#", "1,~?~,#", "~?~ #", "?.with.a.very.long.address.2026@students.example.org #"] {
-            let labels =
-                report(&["a", "b"].map(|name| row.replace('~', &long).replace('?', name)).join("\n"));
-            assert_ne!(labels[0], labels[1]);
-            assert!(labels[0].len() < 2 * MAX_LABEL_CHARS);
-        }
-    }
-}
-
-#[test]
-fn blank_lines_and_stray_quotes_hide_nobody() {
-    for text in [
-        "Name,Code\r\r\nAnn,#\r\r\nBo,\r\r\nCy,#\r\r\nDi,\r\r\n",
-        "Ann,#\n\nBo,\n\nCy,#\n\nDi,",
-        "Ann,#\nBo,\n\nCy;#\nDi;",
-        "Name,Code,Why\nAnn,#,\"oops\nBo,,\nCy,#,\nDi,,",
-        "Name,Code,Why\nAnn,#,\"oops\nBo,,\nCy,#,\"fine\"\nDi,,",
-        "Name,Code,Why\nAnn,#,5\" disk\nBo,,\nCy,#,3\" disk\nDi,,",
-    ] {
-        assert_eq!(report(text), ["Ann", "Bo!", "Cy", "Di!"], "{text}");
-    }
-}
-
-#[test]
-fn no_layout_loses_a_code() {
-    use rand_core::{Rng, SeedableRng};
-    let pieces =
-        [" # ", ",", ";", "\t", "，", ":", "\"", "\n", "\n", "\r", " ", "Name", "Code", "É", "\u{feff}"];
-    let mut random = rand_pcg::Pcg32::seed_from_u64(1);
-    for _ in 0..300 {
-        let text: String = (0..25).map(|_| pieces[random.next_u32() as usize % pieces.len()]).collect();
-        let intact = report(&text).iter().filter(|label| !label.ends_with('!')).count();
-        assert_eq!(intact, text.matches('#').count(), "{text:?}");
-    }
 }

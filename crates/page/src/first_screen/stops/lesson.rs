@@ -56,7 +56,7 @@ pub fn of(lesson: &LessonState, course: &Course, is_playing: bool, is_presented:
 /// Makes the homework's challenges the stops.
 fn list_homework(stops: &mut Stops<Action>, lesson: &LessonState, course: &Course, position: usize) {
     let known = if let LoadState::Here(index) = &course.index { &index.challenges[..] } else { &[] };
-    for (nth, id) in lesson.homework.iter().enumerate() {
+    for (nth, id) in lesson.homework.challenges.iter().enumerate() {
         let is_solved = course.progress.solution(id).is_some();
         stops.list.push(Stop {
             title: known.iter().find(|listed| listed.id == *id).map_or(id, |listed| &listed.title).clone(),
@@ -66,9 +66,9 @@ fn list_homework(stops: &mut Stops<Action>, lesson: &LessonState, course: &Cours
         });
     }
     stops.title = phrase!("homework.title").text().into();
-    stops.position = Some((position + 1, lesson.homework.len()));
+    stops.position = Some((position + 1, lesson.homework.challenges.len()));
     stops.back = control(&phrase!("dock.back"), LessonAction::Back).only_if(position > 0);
-    // There is no button that finishes the homework, because leaving would hide the codes to hand in.
+    // There is no button that finishes the homework, because leaving would hide the code to hand in.
     stops.next = control(&phrase!("stops.next_challenge"), LessonAction::Next)
         .only_if(homework::next(lesson, course).is_some());
 }

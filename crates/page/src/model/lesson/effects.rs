@@ -1,5 +1,7 @@
 //! The side effects of lessons.
 
+use crate::model::lesson::student::Student;
+
 /// Something that only the browser can do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonEffect {
@@ -7,4 +9,8 @@ pub enum LessonEffect {
     Fetch(String),
     /// Save this progress, merged with what other tabs have saved.
     SaveProgress(String),
+    /// Load the student, who is this one if none is stored.
+    LoadStudent(Box<Student>),
+    /// Save an identity under its label, which comes first.
+    SaveIdentity(Box<(String, String)>),
 }

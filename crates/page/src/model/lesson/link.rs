@@ -1,7 +1,10 @@
 //! A link to a lesson, a step of it, or a challenge: `#lesson=02-leader-election&step=nobody-leads-yet`.
 
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
 use crate::lesson::data::Lesson;
-use crate::model::parameters::{Parameters, is_id_letter, trim_to_id};
+use crate::lesson::hand_in::MAX_CHALLENGES;
+use crate::model::parameters::{Parameters, is_id_letter, skip_entity, trim_to_id};
 
 /// The address of a lesson, step or challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,7 +17,16 @@ pub struct Link {
 
 /// The prefix of a challenge's file name.
 const CHALLENGE_PREFIX: &str = "challenge-";
-const MAX_HOMEWORK_CHALLENGES: usize = 200;
+pub const MAX_LABEL_CHARS: usize = 60;
+
+/// What a homework's link says: `#homework=elect-s3,two-leaders&ask=Student%20number`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Homework {
+    /// The challenges in their order. Empty if there is no homework.
+    pub challenges: Vec<String>,
+    /// What the teacher wants to know about a student; empty for their name.
+    pub label: String,
+}
 
 impl Link {
     /// Returns the link to a lesson or one of its steps.
@@ -74,7 +86,7 @@ impl Link {
 pub(crate) fn read_homework(parameters: &Parameters) -> Vec<String> {
     let list = parameters.values("homework").next().unwrap_or_default();
     let mut ids: Vec<String> = Vec::new();
-    for id in list.split(',').map(|id| trim_to_id(id.trim())).take(MAX_HOMEWORK_CHALLENGES) {
+    for id in list.split(',').map(|id| trim_to_id(id.trim())).take(MAX_CHALLENGES) {
         if is_safe_name(id) && !ids.iter().any(|known| known == id) {
             ids.push(id.into());
         }
@@ -82,9 +94,32 @@ pub(crate) fn read_homework(parameters: &Parameters) -> Vec<String> {
     ids
 }
 
-/// Returns the fragment that leads through these challenges.
-pub fn print_homework(ids: &[String]) -> String {
-    format!("#homework={}", ids.join(","))
+impl Homework {
+    /// Reads a fragment, whose parameters are given too. Without any challenges, the result is empty.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn read(fragment: &str, parameters: &Parameters) -> Homework {
+        let challenges = read_homework(parameters);
+        // The label is free text, which `Parameters` would cut at its punctuation.
+        let mut pairs = fragment.split('&').map(skip_entity);
+        let encoded = pairs.find_map(|pair| pair.strip_prefix("ask=")).filter(|_| !challenges.is_empty());
+        let encoded = encoded.and_then(|rest| rest.split(['?', '\n']).next()).unwrap_or_default();
+        let decoded = percent_decode_str(encoded).decode_utf8_lossy();
+        let label = if pairs.next().is_some() { &decoded } else { trim_to_id(&decoded) };
+        Homework { challenges, label: label.trim().chars().take(MAX_LABEL_CHARS).collect() }
+    }
+
+    /// Returns the fragment that leads through the challenges.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn fragment(&self) -> String {
+        let list = self.challenges.join(",");
+        let label = self.label.trim();
+        if label.is_empty() {
+            return format!("#homework={list}");
+        }
+        // Punctuation at the very end of a link is taken for that of the sentence around it.
+        let end = if trim_to_id(label) == label { "" } else { "&" };
+        format!("#homework={list}&ask={}{end}", utf8_percent_encode(label, NON_ALPHANUMERIC))
+    }
 }
 
 /// Returns whether a name is safe to use in a file's address.

@@ -87,6 +87,7 @@ pub(super) fn find_need(action: &Action, owner: Owner) -> Need {
         | Action::Search(_)
         | Action::Lecture(_)
         | Action::Marks(_)
+        | Action::HandIn(_)
         | Action::Puzzle(_)
         | Action::Practice(_)
         | Action::Palette(_)

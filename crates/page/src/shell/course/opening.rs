@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::activities::lesson::steps;
 use crate::model::activity::{Activity, Move};
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::link::Link;
+use crate::model::lesson::link::{Homework, Link};
 use crate::model::lesson::{LessonState, LoadState};
 use crate::shell::course::loading::fetch;
 use crate::shell::model::Model;
@@ -52,7 +52,7 @@ pub fn open(model: &mut Model, link: Link) {
 }
 
 /// Opens a link as a part of this homework. Returns `false`, with a notice, if the open run can't be left.
-pub(crate) fn open_with_route(model: &mut Model, link: Link, homework: Vec<String>) -> bool {
+pub(crate) fn open_with_route(model: &mut Model, link: Link, homework: Homework) -> bool {
     let is_open = model.page().lesson().is_some_and(|lesson| {
         !lesson.is_review
             && lesson.link.file == link.file
@@ -81,8 +81,8 @@ pub fn leave(model: &mut Model) {
 
 /// Opens a link, and begins the homework with these challenges. A link to any other lesson or challenge ends the
 /// homework.
-pub(crate) fn open_link(model: &mut Model, link: Link, homework: Vec<String>) {
-    let is_homework = !homework.is_empty();
+pub(crate) fn open_link(model: &mut Model, link: Link, homework: Homework) {
+    let is_homework = !homework.challenges.is_empty();
     if open_with_route(model, link, homework) && is_homework {
         model.place.lecture.cursor = None;
     }

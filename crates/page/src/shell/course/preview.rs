@@ -81,7 +81,7 @@ fn begin(model: &mut Model) -> &mut LessonPreview {
     model.place.lecture.cursor = None;
     if model.services.drafts.is_none() {
         model.visit.unload_lessons();
-        model.place.activity.lesson_mut().into_iter().for_each(|lesson| lesson.homework.clear());
+        model.place.activity.lesson_mut().into_iter().for_each(|lesson| lesson.homework.challenges.clear());
     }
     let course = Rc::make_mut(&mut model.visitor.course);
     if course.course_progress.is_none() {

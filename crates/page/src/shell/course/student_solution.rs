@@ -2,6 +2,7 @@
 
 use crate::lesson::Stage;
 use crate::lesson::code::Code;
+use crate::lesson::marks::name_or_number;
 use crate::lesson::verdict::Confirmed;
 use crate::model::activity::{Activity, Role, Story};
 use crate::model::course::Results;
@@ -15,15 +16,13 @@ use crate::words::language::{Phrase, phrase};
 
 /// Opens the submission at this position, if it is confirmed.
 pub fn open(model: &mut Model, results: &Results, position: usize) {
-    let Some(Ok(confirmed)) = results.verdicts.get(position).map(|verdict| &**verdict) else { return };
-    let Some(Ok(marks)) = &results.marks else { return };
-    let Some(student) = marks.rows.iter().find(|row| row.submissions.contains(&position)) else { return };
-    let Ok(code) = Code::read(&results.submissions[position].code) else { return };
+    let Some(Ok(confirmed)) = results.judgements.get(position).map(|it| &it.verdict) else { return };
+    let Some(Ok(code)) = results.class.submissions[position].code().map(Code::read) else { return };
+    let student = name_or_number(results.roster.get_name(position), position);
     let Ok(player) = Player::open(record_with_captions(confirmed, &code)) else { return };
     let mut run = Box::new(Run::new(player));
     run.restore(BEGINNING, code.end.0);
-    run.name =
-        model.visitor.saved_runs.unique_name(&format!("{} · {}", student.name, confirmed.challenge.title));
+    run.name = model.visitor.saved_runs.unique_name(&format!("{student} · {}", confirmed.challenge.title));
     model.open(Activity::Run(run, Role::Story(Story::Solution)));
 }
 

@@ -42,8 +42,7 @@ pub(super) fn write(page: &Page) -> Bookmark {
     if let Some(pending) = &here.pending {
         return Bookmark { id: here.id, came_from: here.came_from, ..(**pending).clone() };
     }
-    let results = page.visitor.course.results.as_ref();
-    let bookmark = Bookmark {
+    let mut bookmark = Bookmark {
         id: here.id,
         came_from: here.came_from,
         kind: describe(page.activity),
@@ -57,12 +56,10 @@ pub(super) fn write(page: &Page) -> Bookmark {
         typed: page.screen.field.input.clone(),
         puzzle: page.puzzles().map(|open| open.bookmark(page.lesson().map_or(0, |lesson| lesson.at.step))),
         round: page.practice().map(|round| round.state.clone().into()),
-        result_codes: results.map(|results| results.text.clone()),
-        marked_homework: results.map(|results| results.homework.clone()).unwrap_or_default(),
-        student_columns: results.and_then(|results| results.student_columns.clone()),
         shows_result_codes: page.screen.library_tab() == Some(LibraryTab::Teaching),
         ..Bookmark::default()
     };
+    page.visitor.course.results.iter().for_each(|open| results::add_to_bookmark(open, &mut bookmark));
     match page.with_run() {
         Some(page) => add_run(bookmark, &page),
         None => bookmark,
@@ -193,8 +190,8 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
     } else if model.activity().is_connecting() {
         model.visit.here.pending = Some(bookmark.clone());
     }
-    if let Some(codes) = bookmark.result_codes.clone() {
-        results::read(model, codes, bookmark.marked_homework.clone(), bookmark.student_columns.clone());
+    if let Some(text) = &bookmark.result_codes {
+        results::restore(model, text, bookmark);
     }
     if bookmark.shows_result_codes && model.visitor.course.results.is_some() && !is_lesson {
         results::show(model, None);

@@ -147,7 +147,7 @@ fn pasted_result_codes_outlast_their_tables_closing() {
         assert!(tab.model.visitor.course.results.is_none());
         tab.click_link(QUESTION);
         tab.send(LessonAction::ShowResults(None));
-        assert_eq!(tab.model.visitor.course.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
+        assert_eq!(&*tab.model.visitor.course.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
     }
 }
 

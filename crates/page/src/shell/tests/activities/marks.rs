@@ -1,21 +1,25 @@
-//! A teacher goes from the list of marks to a student's solution, and back.
+//! Students hand in their homework, and a teacher makes the list of marks and looks at their solutions.
 
 use std::rc::Rc;
 
 use super::*;
 use crate::lesson::Passage;
 use crate::lesson::code::Code;
-use crate::model::action::{Action, LeaveAction, PageAction, StoryAction};
+use crate::lesson::pasted::Source;
+use crate::model::action::{Action, LeaveAction, OpenAction, PageAction, StoryAction};
+use crate::model::course::Achievement;
 use crate::model::input::Input;
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::{LessonAction, LoadState, MarksAction};
+use crate::model::lesson::{HandInAction, LessonAction, LoadState, MarksAction};
+use crate::model::runs::RunsAction;
+use crate::shell::course::progress_file;
 use crate::time::notes;
 
 const CODES: &str = include_str!("../../../../../../tests/specimens/codes.txt");
 
 fn send(tab: &mut Tab, msg: MarksAction) {
     // In the page, the open table asks for the verdicts.
-    while tab.model.visitor.course.results.as_ref().unwrap().marks.is_none() {
+    while tab.model.visitor.course.results.as_ref().unwrap().is_busy() {
         tab.send(Input::JudgeNext);
     }
     tab.send(Action::Marks(msg));
@@ -59,23 +63,87 @@ fn the_marks_are_still_there_after_a_solution() {
     }
 }
 
+/// Returns the rows that *Save as CSV* writes; empty if there are no marks.
+fn save_rows(tab: &mut Tab) -> Vec<String> {
+    tab.download.clear();
+    send(tab, MarksAction::Save);
+    tab.download.lines().skip(1).map(String::from).collect()
+}
+
 #[test]
-fn the_ticked_columns_survive_a_reload_and_further_rows() {
+fn the_ticked_columns_survive_a_reload_and_further_rows_but_not_another_table() {
     let code = CODES.lines().next().unwrap();
     let table = format!("Name,Room,Code\nLi,A,{code}\nLi,B,{code}");
-    let count_students = |tab: &mut Tab| {
-        send(tab, MarksAction::Save);
-        tab.download.lines().count() - 1
-    };
     let mut tab = paste(&table);
-    assert_eq!(count_students(&mut tab), 1);
+    assert_eq!(save_rows(&mut tab).len(), 0, "there are no marks until the teacher has chosen");
+    send(&mut tab, MarksAction::ToggleColumn("name".into()));
+    assert_eq!(save_rows(&mut tab).len(), 1);
     send(&mut tab, MarksAction::ToggleColumn("room".into()));
     tab.reload();
-    assert_eq!(count_students(&mut tab), 2);
+    assert_eq!(save_rows(&mut tab).len(), 2);
     tab.send(LessonAction::ShowResults(Some(format!("{table}\nLi,C,{code}"))));
-    assert_eq!(count_students(&mut tab), 3);
-    tab.send(LessonAction::ShowResults(Some(format!("Alumno,Código\nLi,{code}\nli,{code}"))));
-    assert_eq!(count_students(&mut tab), 1, "another table gets its usual ticks");
+    assert_eq!(save_rows(&mut tab).len(), 3);
+    tab.send(LessonAction::ShowResults(Some(format!("Name,Email,Code\nLi,a@x,{code}\nLi,b@x,{code}"))));
+    assert_eq!(save_rows(&mut tab).len(), 0);
+}
+
+const HOMEWORK: &str = "#homework=elect-s3,outlive-two&ask=Name%20%26%20no%2E&locks=hints";
+
+/// Opens the homework in a new browser with this mark, and solves its first challenge.
+fn solve(browser_mark: u64) -> Tab {
+    let mut tab = Tab::open(HOMEWORK);
+    tab.send(Input::HomeworkShown(browser_mark));
+    let code = CODES.lines().find(|line| line.starts_with("elect-s3.")).unwrap().into();
+    let course = Rc::make_mut(&mut tab.model.visitor.course);
+    course.record(Achievement::Challenge { id: "elect-s3".into(), actions: 1, code });
+    progress_file::save(&mut tab.model.effects, course);
+    tab
+}
+
+fn save_hand_in(tab: &mut Tab, identity: Option<&str>) -> Result<Source, String> {
+    identity.into_iter().for_each(|text| tab.send(HandInAction::SetIdentity(text.into())));
+    tab.send(HandInAction::Save);
+    Ok(Source { name: "homework.txt".into(), text: std::mem::take(&mut tab.download), is_damaged: false })
+}
+
+#[test]
+fn a_browser_keeps_its_mark_and_its_answer_to_each_label_to_itself() {
+    let mut tab = solve(1);
+    assert_eq!(tab.model.open_lesson().homework.label, "Name & no.");
+    assert_eq!(save_hand_in(&mut tab, Some(" ")).unwrap().text, "", "a hand-in needs a name");
+    let misspelt = save_hand_in(&mut tab, Some("Wie Wang"));
+    let corrected = save_hand_in(&mut tab, Some("Wei Wang"));
+    assert_ne!(misspelt, corrected);
+    tab.reload();
+    tab.send(Input::HomeworkShown(2));
+    assert_eq!(save_hand_in(&mut tab, None), corrected);
+    tab.send(RunsAction::SaveBackup);
+    assert!(
+        tab.download.contains("elect-s3")
+            && !tab.download.contains("Wang")
+            && !tab.address().contains("Wang")
+    );
+    tab.download.clear();
+    tab.click_link("#homework=elect-s3");
+    assert_eq!(save_hand_in(&mut tab, None).unwrap().text, "", "this homework asks for something else");
+}
+
+#[test]
+fn dropped_hand_ins_of_namesakes_are_joined_with_one_press() {
+    let files = [1, 2].map(|mark| save_hand_in(&mut solve(mark), Some("Wei Wang")));
+    let mut tab = Tab::open("");
+    let Source { name, text, .. } = files[0].clone().unwrap();
+    tab.send(OpenAction::File { name, text: Ok(text) });
+    assert_eq!(save_rows(&mut tab), ["Wei Wang,1,0,1,Outlive two,"]);
+    send(&mut tab, MarksAction::AddFiles(files.into()));
+    assert_eq!(save_rows(&mut tab).len(), 2);
+    send(&mut tab, MarksAction::ToggleJoin("weiwang".into()));
+    tab.reload();
+    assert_eq!(save_rows(&mut tab), ["Wei Wang,1,0,1,Outlive two,You joined 2 rows with this name."]);
+    send(&mut tab, MarksAction::ToggleJoin("weiwang".into()));
+    assert_eq!(save_rows(&mut tab).len(), 2);
+    send(&mut tab, MarksAction::RemoveFiles);
+    assert_eq!(save_rows(&mut tab).len(), 0);
 }
 
 #[test]
@@ -98,9 +166,9 @@ fn a_solution_with_captions_has_the_events_that_were_graded() {
     let mut tab = paste(CODES);
     send(&mut tab, MarksAction::Save);
     let results = tab.model.visitor.course.results.clone().unwrap();
-    for (position, submission) in results.submissions.iter().enumerate() {
-        let code = Code::read(&submission.code).unwrap();
-        let challenge = &(*results.verdicts[position]).as_ref().unwrap().challenge;
+    for (position, submission) in results.class.submissions.iter().enumerate() {
+        let code = Code::read(submission.code().unwrap()).unwrap();
+        let challenge = &results.judgements[position].verdict.as_ref().unwrap().challenge;
         let (graded, grade) = challenge.play(&code.acts, code.end).unwrap();
         send(&mut tab, MarksAction::OpenSolution(position));
         let captions = grade.actions + 2;

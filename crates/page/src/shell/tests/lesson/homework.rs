@@ -27,8 +27,7 @@ fn homework_leads_through_its_challenges_and_back_to_a_skipped_one() {
     enter_line(&mut model, "timeout S2");
     assert_eq!(press_next(&mut model), Some(1));
     assert_eq!(press_next(&mut model), None);
-    let codes = homework::list_codes(model.open_lesson(), &model.visitor.course);
-    assert!(matches!(codes[..], [code] if code.starts_with("everybody-wins.")), "{codes:?}");
+    assert_eq!(homework::count_solved(&model.open_lesson().homework, &model.visitor.course), 1);
     update(&mut model, Msg::linked("#challenge=everybody-wins".into()));
     assert_eq!(model.open_lesson().homework_position(), None);
 }

@@ -9,15 +9,13 @@ use crate::page_fixture::{self, run_command_line};
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {
     serve_requested_files(model);
-    for _ in 0..model.visitor.course.results.as_ref().unwrap().submissions.len() {
+    for _ in 0..model.visitor.course.results.as_ref().unwrap().class.submissions.len() {
         learn(model, Input::JudgeNext);
     }
     let results = model.visitor.course.results.as_ref().unwrap();
-    results
-        .submissions
-        .iter()
-        .zip(&results.verdicts)
-        .map(|(row, verdict)| (row.label.clone(), verdict.is_ok()))
+    let judgements = results.judgements.iter().enumerate();
+    judgements
+        .map(|(at, judgement)| (results.roster.get_name(at).into(), judgement.verdict.is_ok()))
         .collect()
 }
 
@@ -39,11 +37,8 @@ fn codes_of_earlier_editions_are_confirmed() {
 fn each_pasted_code_gets_a_name_and_a_verdict() {
     let code = RELEASED_CODES.lines().find(|line| line.starts_with("elect-s3.")).unwrap();
     let (head, tail) = code.split_at(code.len() - 5);
-    let text = format!(
-        "name,code\nA One,{code}\nB: {head}\nC\n{code}\nD\n> {head}\n> {tail}\n{code}\n{code}\tE\n{code}"
-    );
-    let expected =
-        [("A One", true), ("B", false), ("C", true), ("D", true), ("D", true), ("E", true), ("", true)];
+    let text = format!("A One: {code}\nB: {head}\nC\n{code}\n> D {head}\n> {tail}\n{code} E");
+    let expected = [("A One", true), ("B", false), ("", true), ("D", true), ("E", true)];
     assert_eq!(paste(&text), expected.map(|(label, is_confirmed)| (label.to_owned(), is_confirmed)));
     assert_eq!(paste("no code"), [(String::new(), false)]);
     assert_eq!(paste(" \n"), []);

@@ -5,12 +5,15 @@
 
 use super::replies::SEARCHED_RULE;
 use super::step::{Aim, Intent, Verb};
+use crate::activities::lesson::homework;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::facts::{self, TimeLeft};
 use crate::first_screen::guide;
 use crate::first_screen::stage::{self, faults, menu, network, schedule, skip};
+use crate::lesson::marks::Namesakes;
 use crate::lesson::means::needs_action_buttons;
+use crate::lesson::pasted::Source;
 use crate::model::action::{
     Action, Command, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, SeekAction, TimeAction,
     UserAction,
@@ -20,11 +23,11 @@ use crate::model::branches::BranchAction;
 use crate::model::editing::Edit;
 use crate::model::event_list::EventListAction;
 use crate::model::keys::ACTIONS;
-use crate::model::layout::{Overlay, SurfaceKind, Tool};
+use crate::model::layout::{LibraryTab, Overlay, SurfaceKind, Tool};
 use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
-use crate::model::lesson::LessonAction;
 use crate::model::lesson::place::SolutionState;
+use crate::model::lesson::{HandInAction, LessonAction, MarksAction};
 use crate::model::live::LiveAction;
 use crate::model::practice::PracticeAction;
 use crate::model::runs::RunsAction;
@@ -38,6 +41,8 @@ use crate::shell::model::Model;
 use crate::story;
 use crate::story::data::{Data, Sight};
 use crate::tools::find::palette::items;
+
+const CLASS: &str = include_str!("../../../../../../../tests/specimens/hand-ins.txt");
 
 /// A button, an item of a menu or of the palette, or a shortcut.
 #[derive(Clone)]
@@ -122,8 +127,23 @@ fn add_dialog(offers: &mut Offers, model: &Model, overlay: Overlay) {
         offers.add("Open a file", Action::Runs(RunsAction::Import));
     }
     offers.add_if(matches!(overlay, Overlay::Library(_)), "Save as", RunsAction::SaveAs.into());
+    if overlay == Overlay::Library(LibraryTab::Teaching) {
+        add_marks_buttons(offers, model);
+    }
     offers.add_if(overlay == Overlay::Share, "Copy the link", ShareAction::Copy.into());
     offers.add_if(overlay == Overlay::Comparison, "Next", Action::GoToStop(Direction::Onward));
+}
+
+fn add_marks_buttons(offers: &mut Offers, model: &Model) {
+    let Some(results) = &model.visitor.course.results else { return };
+    let file = Source { name: "class.txt".into(), text: CLASS.into(), is_damaged: false };
+    offers.add("Add files", MarksAction::AddFiles(vec![Ok(file)]).into());
+    offers.add_if(!results.files.is_empty(), "Remove the files", MarksAction::RemoveFiles.into());
+    let Some(Ok(marks)) = &results.marks else { return };
+    offers.add("Save as CSV", MarksAction::Save.into());
+    if let Some(row) = marks.rows.iter().find(|row| row.namesakes != Namesakes::None) {
+        offers.add("Join or separate namesakes", MarksAction::ToggleJoin(row.key.clone()).into());
+    }
 }
 
 fn add_buttons(offers: &mut Offers, model: &Model) {
@@ -306,6 +326,11 @@ fn add_task_buttons(offers: &mut Offers, model: &Model) {
     offers.add_if(has_hint, "Hint", Action::Lesson(LessonAction::Hint));
     offers.add_if(has_solution, "Solution", Action::Lesson(LessonAction::Solution));
     offers.add_if(at.actions > 0, "Reset", Action::Lesson(LessonAction::Again));
+    if lesson.homework_position().is_some() {
+        offers.add("Type a name", HandInAction::SetIdentity("Ann Lee".into()).into());
+        let has_code = homework::make_hand_in(&lesson.homework, &model.visitor.course).is_some();
+        offers.add_if(has_code, "Save as a file", HandInAction::Save.into());
+    }
 }
 
 /// Returns what the visitor means by a message. One that isn't listed here must change only what is shown.

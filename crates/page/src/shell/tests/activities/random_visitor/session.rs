@@ -120,8 +120,20 @@ impl Session {
                 Aim::Browser.into()
             }
         };
+        self.send_requests_of_views();
         self.replies.take_requests(&mut self.tab);
         Some(intent)
+    }
+
+    /// Sends what the views of the hand-in and of the marks send by themselves.
+    fn send_requests_of_views(&mut self) {
+        let is_homework = self.tab.model.page().lesson().is_some_and(|it| it.homework_position().is_some());
+        if is_homework && self.tab.model.visitor.course.student.is_none() {
+            self.tab.send(Input::HomeworkShown(1));
+        }
+        if self.tab.model.visitor.course.results.as_ref().is_some_and(|results| results.is_busy()) {
+            self.tab.send(Input::JudgeNext);
+        }
     }
 
     /// Opens the link that *Share* makes of the run, with all its branches, in another browser. Returns `None` if *Share*
