@@ -37,3 +37,10 @@ pub fn allow_background_output() {
     #[cfg(unix)]
     let _ = nix::sys::signal::SigSet::from(nix::sys::signal::SIGTTOU).thread_block();
 }
+
+/// Makes a write beyond `ulimit -f` fail like a write to a full disk. Otherwise a signal would end the process without a
+/// message. Call it before other threads run.
+pub fn survive_file_size_limit() {
+    #[cfg(unix)]
+    let _ = nix::sys::signal::SigSet::from(nix::sys::signal::SIGXFSZ).thread_block();
+}

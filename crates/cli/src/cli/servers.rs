@@ -164,6 +164,7 @@ fn default_folder(id: ServerId) -> PathBuf {
 
 /// Runs a command. The exit status is 2 if it fails.
 pub fn run(command: Command) -> ExitCode {
+    terminal::survive_file_size_limit();
     match execute(command) {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {

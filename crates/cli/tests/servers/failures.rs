@@ -43,8 +43,7 @@ fn a_full_disk_stops_the_server_and_keeps_what_it_confirmed() {
     with_env(|env| {
         env.raftarium("init").ends_with(0);
         // A limit on the size of files makes writes fail as a full disk does.
-        let limited =
-            format!("trap '' XFSZ; ulimit -f 6000; exec \"$0\" serve S1 --listen {}", env.address(1));
+        let limited = format!("ulimit -f 6000; exec \"$0\" serve S1 --listen {}", env.address(1));
         let mut server = env.spawn(Command::new("sh").args(["-c", &limited, program()])).wait_for("listens");
         let write = |n: &usize| {
             eventually("a write to be confirmed, or the server to end", || {
