@@ -117,7 +117,8 @@ impl Chart {
         let text = Text::of(record, &summary, margin, width);
         let max_height = if let Height::Total(height) = options.height { height } else { i32::MAX };
         let room = max_height - text.headline_height() - strips::measure(&summary) - AXIS_HEIGHT;
-        let lanes = bands.place_labels(if room < 260 { 2 } else { 4 }, width - 2);
+        // The name of the heights stands above the plot, so it needs room even without labels.
+        let lanes = bands.place_labels(if room < 260 { 2 } else { 4 }, width - 2).max(FONT + 2);
         let key = key::Key::new(&summary, &marks, &bands, width - 2 * margin);
         // Where room is short, first the key and then the summary go to where they can only be scrolled to.
         let room = room - lanes;

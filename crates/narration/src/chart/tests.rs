@@ -43,6 +43,14 @@ fn a_still_says_when_how_long_why_and_whether_an_answer_was_untrue() {
 }
 
 #[test]
+fn the_headline_says_if_the_last_of_several_outages_goes_on() {
+    let record = record("kill S2; kill S3; run 2s; start S2; run 1s; SET x 1; run 1s; kill S2; run 1s");
+    let says_so = |range| draw(&record, &Options::for_file(range)).drawing.marks.contains("haven’t resumed");
+    assert!(says_so(None));
+    assert!(!says_so(Some(TimeRange { from: Time(0), to: Time(4_800_000) })));
+}
+
+#[test]
 fn a_fault_that_comes_and_goes_has_one_label() {
     let flaps = ["cut S2 - S3; run 50ms; heal; run 50ms"; 8].join("; ");
     assert_has_texts(

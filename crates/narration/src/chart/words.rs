@@ -46,7 +46,9 @@ pub fn write_headline(record: &ClientRecord, summary: &Summary) -> String {
         (0, n) => Some(phrase!("clients_chart.answers.wrong", n = n)),
         (old, wrong) => Some(phrase!("clients_chart.answers.untrue", n = old + wrong)),
     };
-    join_sentences([writes].into_iter().chain(answers))
+    let is_still_down = summary.outages > 1 && summary.range.to >= record.until() && record.is_down();
+    let still_down = is_still_down.then(|| phrase!("clients_chart.outage.last_open"));
+    join_sentences([writes].into_iter().chain(still_down).chain(answers))
 }
 
 fn describe_outage(record: &ClientRecord, summary: &Summary, outage: TimeRange) -> Phrase {
