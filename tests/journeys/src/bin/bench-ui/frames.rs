@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 #[derive(Clone, Copy)]
 pub struct Row {
     /// The title. If it ends in `History`, the measurement is made with the History shown instead of the ring.
-    /// If it ends in `transcript`, *Commands* is open, and if in `chart`, only the clients' chart is.
+    /// If it ends in `transcript`, *Commands* is open, and if in `chart`, so is the clients' chart.
     pub title: &'static str,
     /// The position of the speed slider.
     pub speed: usize,
@@ -84,8 +84,9 @@ pub fn measure_paused() {
 
 /// Returns the tool that `RAFTARIUM_TOOL` names, or else the costliest tool for a loaded cluster; `None` for no tool.
 fn choose_tool(row: &Row) -> Option<String> {
-    let tool = if row.title.ends_with("transcript") { "Commands" } else { COSTLIEST_TOOL };
-    let has_tool = !row.setup.is_empty() && !row.title.ends_with("chart");
+    let has_commands = row.title.ends_with("transcript") || row.title.ends_with("chart");
+    let tool = if has_commands { "Commands" } else { COSTLIEST_TOOL };
+    let has_tool = !row.setup.is_empty();
     std::env::var("RAFTARIUM_TOOL").ok().or_else(|| has_tool.then(|| tool.into()))
 }
 
