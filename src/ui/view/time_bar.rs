@@ -53,7 +53,7 @@ fn playback(page: &RunPage, may_caption: bool, send: &Callback<Msg>) -> Html {
     let shows_whole_run = !playback.playing || layout.picture.is_over_time() || page.surface.has_strip;
     html! {
         <>
-            <PlaybackButtons playing={playback.playing} send={send.clone()} />
+            <PlaybackButtons playing={playback.playing} is_seeking={page.run.is_seeking_far()} send={send.clone()} />
             { clock_and_slowdown(page.run.now, page.run.pace(), (playback.stop, playback.slowdown()), send) }
             if shows_whole_run { { overview::view(page.run, send) } }
             if offers_caption { { caption_button(send) }{ demo::edit_button(page, send) } }

@@ -22,6 +22,9 @@ use crate::words::language::phrase;
 pub struct Props {
     /// Whether time moves.
     pub playing: bool,
+    /// Whether a long replay is under way, which the button then stops.
+    #[prop_or_default]
+    pub is_seeking: bool,
     pub send: Callback<Msg>,
 }
 
@@ -29,7 +32,9 @@ pub struct Props {
 #[component]
 pub fn PlaybackButtons(props: &Props) -> Html {
     let send = &props.send;
-    let (icon, word) = if props.playing {
+    let (icon, word) = if props.is_seeking {
+        (icons::pause(), phrase!("time.stop").text())
+    } else if props.playing {
         (icons::pause(), phrase!("time.pause").text())
     } else {
         (icons::play(), phrase!("time.play").text())

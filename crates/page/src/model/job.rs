@@ -4,23 +4,33 @@ use crate::model::run::Run;
 use crate::model::stage::Skip;
 use crate::model::time::stop_search::WaitingPress;
 use crate::raft::Time;
+use crate::recording::Moment;
 
 #[derive(Clone, Debug)]
 pub enum Job {
-    /// Replays the run up to this time.
-    Seek(Time),
+    /// Replays the run up to this moment.
+    Seek(Moment),
     Skip(Skip),
     /// Searches for the stop that a press has asked for.
     FindStop(Box<WaitingPress>),
     /// Runs the remaining lines of the open script. It waits while one of them seeks.
     Script {
-        seek: Option<Time>,
+        seek: Option<Moment>,
     },
 }
 
 impl Run {
-    /// Returns the target of an unfinished seek.
+    /// Returns the time to which an unfinished seek goes.
     pub fn seek_goal(&self) -> Option<Time> {
+        self.seek_target().map(|target| target.at)
+    }
+
+    /// Returns whether an unfinished seek goes to a part of the run that hasn't been played yet, which can take seconds.
+    pub fn is_seeking_far(&self) -> bool {
+        matches!(self.job, Some(Job::Seek(_))) && self.dragged_to().is_none()
+    }
+
+    pub(crate) fn seek_target(&self) -> Option<Moment> {
         match self.job.as_ref()? {
             Job::Seek(goal) => Some(*goal),
             Job::Script { seek } => *seek,
@@ -29,7 +39,7 @@ impl Run {
     }
 
     /// Begins a seek, or with `None` ends it. A new seek ends any other job but a script.
-    pub(crate) fn set_seek_goal(&mut self, goal: Option<Time>) {
+    pub(crate) fn set_seek_goal(&mut self, goal: Option<Moment>) {
         match (&mut self.job, goal) {
             (Some(Job::Script { seek }), _) => *seek = goal,
             (Some(Job::Seek(_)), None) | (_, Some(_)) => self.job = goal.map(Job::Seek),

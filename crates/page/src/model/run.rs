@@ -102,6 +102,10 @@ pub struct Run {
     /// Whether a script is running a batch. The views are refreshed after its last line.
     pub is_batching: bool,
     pub job: Option<Job>,
+    /// Returns the real time in milliseconds, which ends a slice of the job. It stands still until the run is shown.
+    pub stopwatch: fn() -> f64,
+    /// Whether the run was opened from storage, and hasn't been replayed far enough to know if a statement is refused.
+    pub is_unverified: bool,
     /// Whether the user has been warned that this version plays the run differently.
     pub told_of_origin: bool,
     /// Whether the user has been warned about the run's memory use.
@@ -130,6 +134,7 @@ impl Run {
 
     /// Adapts a run that is about to be shown to its surroundings.
     pub fn fit(&mut self, visitor: &Visitor, surface: &Surface, services: &Services) {
+        self.stopwatch = services.stopwatch;
         self.playback.reduced_motion = surface.reduces_motion;
         self.guide.tried.scenarios.clone_from(&visitor.seen_scenarios);
         surface.history_size.into_iter().for_each(|(width, height)| self.viewport.measure(width, height));
@@ -168,6 +173,8 @@ impl Run {
             is_batching: false,
             step_scope: StepScope::default(),
             job: None,
+            stopwatch: || 0.0,
+            is_unverified: false,
             is_large: false,
             told_of_origin: false,
             guide: Guide::default(),
@@ -193,6 +200,7 @@ impl Run {
         // The limit of memory reserves some, so the old player has to go first.
         drop(old.player);
         bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
+        self.stopwatch = old.stopwatch;
         self.name = old.name;
         self.seen = old.seen;
         self.save_error = old.save_error;
@@ -240,7 +248,7 @@ impl Run {
 
     /// Returns the playhead's exact position, even if the player has not caught up with a drag yet.
     pub fn moment(&self) -> Moment {
-        self.dragged_to().map_or_else(|| self.player.moment(), Moment::end_of)
+        self.dragged_to().and(self.seek_target()).unwrap_or_else(|| self.player.moment())
     }
 
     /// Returns whether the playhead keeps up with real servers.

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use crate::model::branches::StepScope;
 use crate::model::log_editor::LogEditor;
 use crate::model::named_clients::NamedClients;
 use crate::model::queue::Queue;
+use crate::model::queue::WaitingId;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
@@ -23,6 +25,8 @@ pub struct Stage {
     pub asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.
     pub mistake: Option<Mistake>,
+    /// The typed and pasted texts that wait for the end of a far seek, oldest first.
+    pub postponed: Vec<Rc<PostponedLines>>,
     /// How often the visitor has entered a line.
     pub submissions: usize,
     /// The open help, if there is one.
@@ -89,6 +93,37 @@ pub struct RunnableLines {
     pub lines: Vec<PlannedLine>,
     /// The number of the first line that stays in the field; `None` if none does.
     pub kept_from: Option<usize>,
+}
+
+/// The rest of a text, which waits until a far seek has arrived, as the `kill` of `run 300s; kill S1` does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PostponedLines {
+    pub lines: Vec<PlannedLine>,
+    /// The time at which the lines are to run.
+    pub at: Time,
+    pub progress: PasteProgress,
+    /// Whether the lines join the undo step of the lines before them.
+    pub step_scope: StepScope,
+}
+
+/// What the summary of a paste reports.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PasteProgress {
+    /// The number of lines in the text, including empty ones.
+    pub row_count: usize,
+    pub command_count: usize,
+    /// The number of lines that were skipped as a transcript's answers.
+    pub answers: usize,
+    /// For each line that has queued commands, the last of them.
+    pub last_ids: Vec<WaitingId>,
+}
+
+impl Stage {
+    /// Returns the postponed lines as a text for the field.
+    pub(crate) fn print_postponed(&self) -> String {
+        let lines = self.postponed.iter().flat_map(|it| &it.lines);
+        Vec::from_iter(lines.map(|line| line.text.as_str())).join("\n")
+    }
 }
 
 /// A line of a paste that has passed its checks.

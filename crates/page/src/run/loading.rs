@@ -36,15 +36,8 @@ pub(crate) fn open_saved_run(
     run.branches = saved_run::restore_branches(saved);
     let console = phrase!("open.continues", n = run.player.recording().acts.len()).to_string();
     run.print(LineContent::Remark(console));
-    if let Some((at, statement, why)) = &run.player.timeline().refused
-        && !run.player.is_foreign()
-    {
-        let when = clock::seconds(*at);
-        let text = phrase!("open.altered", line = statement.to_string(), time = when, why = why.phrase())
-            .to_string();
-        cx.screen.notice = Some(Notice { text: text.clone(), offer: None });
-        run.print(LineContent::Refused(text));
-    }
+    run.is_unverified = true;
+    report_alteration(run, &mut cx.screen.notice);
     if let Some(text) = unsent::describe(saved) {
         run.print(LineContent::Remark(text.clone()));
         cx.screen.notice.get_or_insert(Notice { text, offer: None });
@@ -54,6 +47,22 @@ pub(crate) fn open_saved_run(
     // The run may be saved before the next message, and only the marks that were found are saved.
     update_marks(&mut run.demo, &run.player);
     Ok(())
+}
+
+/// Says which statement of an opened run the cluster has refused, if any, once the run has arrived at its playhead.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn report_alteration(run: &mut Run, notice: &mut Option<Notice>) {
+    run.is_unverified = run.seek_goal().is_some();
+    if let Some((at, statement, why)) = &run.player.timeline().refused
+        && !run.player.is_foreign()
+        && !run.is_unverified
+    {
+        let when = clock::seconds(*at);
+        let text = phrase!("open.altered", line = statement.to_string(), time = when, why = why.phrase())
+            .to_string();
+        *notice = Some(Notice { text: text.clone(), offer: None });
+        run.print(LineContent::Refused(text));
+    }
 }
 
 /// Replaces the run with a new one.

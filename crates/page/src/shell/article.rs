@@ -104,6 +104,8 @@ fn run_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str) -> Res
     command::parse(&run.frame.cluster, line).map_err(|error| error.message())?;
     command::run_line(run, role, cx, line, line, Entrance::exact(Author::Script))
         .map_err(|it| Mistake::from(it).reason)?;
+    // The article's next message may ask for the result.
+    run.complete_seek();
     commands::keep_watching(run);
     Ok(())
 }

@@ -16,6 +16,7 @@ pub(crate) mod editing;
 pub(crate) mod event_list;
 mod expiry;
 pub(crate) mod explain;
+mod far_seeks;
 mod far_stops;
 mod figure_2;
 mod film;

@@ -33,6 +33,7 @@ use crate::model::stage::Skip;
 use crate::model::time::playback::Pause;
 use crate::model::time::viewport::Scene;
 use crate::recording::Frame;
+use crate::run::loading;
 use crate::shell::lecture::playing;
 use crate::shell::live::watching;
 use crate::shell::model::{LastKey, Model};
@@ -197,6 +198,7 @@ fn throttle_elapsed(run: &Run, wall: Option<f64>) -> Option<f64> {
 struct RenderKey {
     frame: Rc<Frame>,
     playing: bool,
+    is_seeking_far: bool,
     script_progress: Option<(usize, bool)>,
     digits: usize,
     /// The tenths of a second since the latest event, while a key counts down. Otherwise zero.
@@ -218,6 +220,7 @@ impl RenderKey {
         RenderKey {
             frame: page.run.throttled_frame.frame.clone(),
             playing: page.run.playback.playing,
+            is_seeking_far: page.run.is_seeking_far(),
             script_progress: page
                 .run
                 .script
@@ -247,6 +250,7 @@ impl PartialEq for RenderKey {
             && self.shows_suggestion == other.shows_suggestion
             && self.countdown == other.countdown
             && self.skip == other.skip
+            && self.is_seeking_far == other.is_seeking_far
             && self.banner == other.banner
             && self.decision == other.decision
             && self.comparison == other.comparison
@@ -269,6 +273,9 @@ pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
         shell::live::catch_up(model);
     }
     model.try_with_run(commands::release_due);
+    if model.activity().run().is_some_and(|run| !run.stage.postponed.is_empty()) {
+        model.with_run(stage::controls::resume_postponed);
+    }
     if model.services.live.is_some() {
         watching::sync(model);
     }
@@ -278,7 +285,12 @@ pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
 
 /// Updates all derived state for the current playhead.
 fn sync_views(model: &mut Model, wall: Option<f64>) {
-    model.with_run(|run, _, cx| origins::warn(run, &mut cx.screen.notice, cx.effects));
+    model.with_run(|run, _, cx| {
+        if run.is_unverified {
+            loading::report_alteration(run, &mut cx.screen.notice);
+        }
+        origins::warn(run, &mut cx.screen.notice, cx.effects)
+    });
     if wall.is_none() || model.place.lecture.passed_press.is_some() {
         playing::sync(model);
     }
@@ -333,7 +345,8 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
         match *job {
             Job::FindStop(_) => story::waiting_press::repeat(run, role, cx),
             Job::Skip(_) => stage::skip::run_slice(run, role, cx),
-            Job::Seek(goal) | Job::Script { seek: Some(goal) } => {
+            Job::Seek(goal) => run.continue_seek(goal),
+            Job::Script { seek: Some(goal) } => {
                 run.playback.pause(Pause::Waiting);
                 run.continue_seek(goal);
             }

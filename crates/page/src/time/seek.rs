@@ -28,11 +28,17 @@ pub(crate) const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
 const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
 
-/// Events replayed per frame during a seek.
-const EVENTS_PER_FRAME: u32 = 4_000;
+/// The real time after which a seek goes on in the next frame.
+const MAX_SLICE_MILLIS: f64 = 50.0;
 
-/// Events that a seek replays at once before it continues frame by frame. Lower in tests, which are not
-/// optimized.
+/// The events between two looks at the stopwatch.
+const EVENTS_PER_BATCH: u32 = 64;
+
+/// The events that a new seek plays even on a slow device. They reach from one keyframe to the next, and through any step of a
+/// lesson, so such seeks end at once everywhere.
+const MIN_FIRST_EVENTS: u32 = 3_000;
+
+/// The events that are played in one go at most, whatever the stopwatch says. Lower in tests, which are not optimized.
 const MAX_SYNCHRONOUS_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
 
 const MAX_SHOWN_LOSSES: usize = 12;
@@ -70,52 +76,82 @@ impl Run {
         }
     }
 
-    /// Moves the player towards `goal` by one frame's budget of events.
+    /// Does one frame's part of the seek to `goal`.
     #[inline(never)]
-    pub(crate) fn continue_seek(&mut self, goal: Time) {
-        let reached = self.player.seek_towards(goal, EVENTS_PER_FRAME);
-        self.set_seek_goal((!reached).then_some(goal));
+    pub(crate) fn continue_seek(&mut self, goal: Moment) {
+        let has_arrived = self.play_slice(goal.at, EVENTS_PER_BATCH);
+        self.end_slice(goal, has_arrived);
         self.sync();
     }
 
-    /// Starts a seek. A long one continues in later frames, because a shared run can have any length.
+    /// Starts a seek. A long one continues in later frames, because a run can have any length.
     pub(crate) fn seek_towards(&mut self, to: Moment) {
-        let reached = self.player.seek_towards(to.at, MAX_SYNCHRONOUS_EVENTS);
-        self.set_seek_goal((!reached).then_some(to.at));
-        if reached {
-            self.player.go_to(to);
+        let has_arrived = self.play_slice(to.at, MIN_FIRST_EVENTS);
+        self.end_slice(to, has_arrived);
+    }
+
+    /// Goes on with an unfinished seek however long that takes, up to a limit of events. This is for a caller that can't wait
+    /// for frames.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn complete_seek(&mut self) {
+        if let Some(goal) = self.seek_target() {
+            let has_arrived = self.player.seek_towards(goal.at, MAX_SYNCHRONOUS_EVENTS);
+            self.end_slice(goal, has_arrived);
+            self.sync();
         }
     }
 
-    /// Restores a run's playhead, first replaying its future unless that is very long.
+    /// Plays `min_events` towards `goal`, and more while the slice's time lasts. Returns whether the player has arrived.
+    fn play_slice(&mut self, goal: Time, min_events: u32) -> bool {
+        let deadline = (self.stopwatch)() + MAX_SLICE_MILLIS;
+        let mut has_arrived = self.player.seek_towards(goal, min_events);
+        let mut played = min_events;
+        while !has_arrived && played < MAX_SYNCHRONOUS_EVENTS && (self.stopwatch)() < deadline {
+            has_arrived = self.player.seek_towards(goal, EVENTS_PER_BATCH);
+            played += EVENTS_PER_BATCH;
+        }
+        has_arrived
+    }
+
+    fn end_slice(&mut self, goal: Moment, has_arrived: bool) {
+        self.set_seek_goal((!has_arrived).then_some(goal));
+        if has_arrived {
+            self.player.go_to(goal);
+        }
+    }
+
+    /// Restores a run's playhead. A slice of its future is replayed first, so that the timeline of a short run is whole.
     pub fn restore(&mut self, now: Moment, latest: Time) {
-        self.player.seek_towards(latest, 2 * MAX_SYNCHRONOUS_EVENTS);
+        if now.at < latest {
+            self.play_slice(latest, MIN_FIRST_EVENTS);
+        }
         self.latest = latest.max(now.at);
         self.seek_towards(now);
     }
 
-    /// Replays the future to rebuild the timeline, unless it is very long, and returns to `here`.
+    /// Replays a slice of the future to rebuild the timeline, and returns to `here`.
     pub(crate) fn rebuild_timeline(&mut self, here: Moment) {
         if here.at < self.latest {
-            self.player.seek_towards(self.latest, MAX_SYNCHRONOUS_EVENTS);
+            self.play_slice(self.latest, MIN_FIRST_EVENTS);
         }
         self.player.go_to(here);
     }
 
-    /// Ends an unfinished seek before a user action. A nearby target in the known run is reached first; otherwise
-    /// the player stops short.
+    /// Ends an unfinished seek before a user action. A target in the known run is reached first; otherwise the player stops
+    /// short.
     pub(crate) fn finish_seek(&mut self) {
-        if let Some(goal) = self.dragged_to() {
-            self.player.seek_towards(goal, MAX_SYNCHRONOUS_EVENTS);
+        if let Some(goal) = self.dragged_to().and(self.seek_target()) {
+            self.player.go_to(goal);
             self.now = self.player.now();
         }
         self.set_seek_goal(None);
     }
 
-    /// Toggles playback.
+    /// Toggles playback. During a far seek, it stops the seek instead, and pauses.
     pub(crate) fn play_or_pause(&mut self) {
-        self.set_seek_goal(self.dragged_to());
-        if self.playback.playing {
+        let is_moving = self.playback.playing || self.is_seeking_far();
+        self.set_seek_goal(self.dragged_to().and(self.seek_target()));
+        if is_moving {
             self.playback.pause(Pause::Chosen);
             return self.caption.on_pause(&self.frame, self.player.events());
         }

@@ -166,6 +166,8 @@ pub(crate) fn message_for_escape(page: &Page, focus: Focus) -> Action {
     let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.stage.mistake.is_some());
     if page.run().is_some_and(|run| run.skip().is_some()) {
         Action::Time(TimeAction::StopSkip)
+    } else if page.run().is_some_and(Run::is_seeking_far) && page.screen.overlay().is_none() {
+        Action::Time(TimeAction::PlayOrPause)
     } else if page.screen.overlay().is_some() || is_typing || page.has_menu() || page.screen.parting {
         Action::Escape
     } else if page.screen.tool().is_some() && !page.shows_puzzles() {

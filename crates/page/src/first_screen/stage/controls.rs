@@ -60,6 +60,13 @@ pub(crate) fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, comm
     }
 }
 
+/// Goes on with the lines that have waited for a seek, once that has ended.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn resume_postponed(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let entrance = choose_entrance(&cx.page(run, role), Author::Typed);
+    pasting::resume(run, role, cx, entrance);
+}
+
 /// Closes the help and clears the command field's mistake, if `action` dismisses them.
 pub(crate) fn before_action(stage: &mut Stage, action: &Action) {
     use Command::{Button, InConsole, Offered, Submit, Typed};

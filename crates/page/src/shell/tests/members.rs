@@ -176,7 +176,8 @@ fn a_change_keeps_its_answer_in_a_long_run_that_is_opened_again() {
     for line in ["add S4", "set heartbeat=5ms", "run 9s", "run 9s"] {
         super::stage::enter(&mut model, line);
     }
-    let reopened = super::script_runner::opened(&saved_run::write(model.run()));
+    let mut reopened = super::script_runner::opened(&saved_run::write(model.run()));
+    super::watch(&mut reopened, 1);
     assert!(reopened.run().player.kept_events()[0].at > Time(1_000_000));
     assert_eq!(super::stage::replies(&reopened)[1], "add S4 → Joined, with a vote.");
 }

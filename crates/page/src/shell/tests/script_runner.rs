@@ -140,7 +140,7 @@ fn action_during_a_long_seek_applies_at_the_time_reached() {
     run_command_line(&mut model, "run 1000s");
     update(&mut model, TimeAction::PlayOrPause);
     assert!(
-        model.run().seek_goal().is_none() && model.run().playback.playing,
-        "it goes on as slowly as usual"
+        model.run().seek_goal().is_none() && !model.run().playback.playing,
+        "the button is Stop meanwhile"
     );
 }

@@ -78,6 +78,7 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
         matches!(page.role, Role::Live) && run.player.recording().is_real() && !run.tracks_real_time();
     let Moment { at, after } = run.moment();
     Bookmark {
+        typed: if bookmark.typed.is_empty() { run.stage.print_postponed() } else { bookmark.typed.clone() },
         run_name: run.name.clone(),
         run: has_run.then(|| saved_run::write(run)),
         is_saved: has_run && autosave::needs_saving(page),

@@ -303,6 +303,9 @@ fn perform(
     statements: &mut Vec<Statement>,
 ) -> Result<Done, String> {
     lesson::consequence::finish_delivery(run);
+    if run.is_seeking_far() && !matches!(line, Line::Run(_) | Line::Help(_)) {
+        run.complete_seek();
+    }
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         run.last_statement =
             LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
@@ -326,6 +329,9 @@ fn perform(
         }
         Line::At { time, line, .. } => {
             go_to(run, role, cx, time);
+            if line.is_some() {
+                run.complete_seek();
+            }
             match line {
                 Some(_) if run.seek_goal().is_some() => return Err(phrase!("console.far").to_string()),
                 Some(line) => return perform(run, role, cx, *line, statements),

@@ -7,11 +7,12 @@ use std::rc::Rc;
 
 use crate::commands::queue;
 use crate::model::activity::Role;
+use crate::model::branches::StepScope;
 use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;
 use crate::model::run::Run;
-use crate::model::stage::{Mistake, PlannedLine, RunnableLines};
+use crate::model::stage::{Mistake, PasteProgress, PlannedLine, PostponedLines, RunnableLines};
 use crate::run::branches::undo;
 use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
@@ -36,7 +37,8 @@ pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entranc
     let paste = paste::read_all(command::without_slash(text));
     let answers = paste.answers;
     let is_one_line = paste.lines.len() + paste.problems.len() <= 1 && !text.contains('\n');
-    if is_one_line && paste.problems.is_empty() && !paste.lines.iter().any(plan::is_greeting) {
+    let can_run_now = is_one_line && !run.is_seeking_far();
+    if can_run_now && paste.problems.is_empty() && !paste.lines.iter().any(plan::is_greeting) {
         let line = paste.lines.first().map_or("", |line| &line.text);
         let spelling = if text.contains(';') { line } else { text };
         if let Err(Failure::Mistake(mistake)) = command::run_line(run, role, cx, line, spelling, entrance) {
@@ -46,7 +48,7 @@ pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entranc
     }
     let plan = Plan::of(run, text, paste);
     match &plan.problems[..] {
-        [] => run_lines(run, role, cx, text, &plan.lines, answers, entrance),
+        [] => run_text(run, role, cx, text, &plan.lines, answers, entrance),
         [problem] if is_one_line => keep(run, cx, text.into(), problem.clone().into()),
         _ => refuse_plan(run, cx, text, plan),
     }
@@ -59,7 +61,7 @@ pub(crate) fn run_rest(run: &mut Run, role: &mut Role, cx: &mut Context, entranc
     let text = cx.screen.field.input.clone();
     Rc::make_mut(&mut cx.screen.field).take_input();
     cx.effects.extend([Effect::FillLine, Effect::SaveInputHistory]);
-    run_lines(run, role, cx, &text, &rest.lines, 0, entrance);
+    run_text(run, role, cx, &text, &rest.lines, 0, entrance);
     // After a refusal, the whole text is back on the command line. After a failed `expect`, a part of it is.
     if let Some(first) = rest.kept_from.filter(|_| cx.screen.field.input != text) {
         let kept =
@@ -174,10 +176,10 @@ fn keep(run: &mut Run, cx: &mut Context, text: String, mistake: Mistake) {
     cx.effects.push(Effect::FillLine);
 }
 
-/// Runs lines that parse. If a line names an unknown server or client, or the cluster refuses a statement, everything is
-/// taken back. If another line fails, such as an `expect`, the run stays where it failed, and that line and the rest go
-/// back on the command line. `answers` is the number of lines that were skipped as a transcript's answers.
-fn run_lines(
+/// Runs the lines of a text, which parse. If a line names an unknown server or client, or the cluster refuses a statement,
+/// everything is taken back. If another line fails, such as an `expect`, the run stays where it failed, and that line and the rest
+/// go back on the command line. `answers` is the number of lines that were skipped as a transcript's answers.
+fn run_text(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
@@ -187,49 +189,119 @@ fn run_lines(
     entrance: Entrance,
 ) {
     let checkpoint = Checkpoint::of(run, role, cx);
+    let row_count = text.lines().count();
+    let progress = PasteProgress { row_count, command_count: lines.len(), answers, last_ids: Vec::new() };
+    match run_lines(run, role, cx, lines, progress, entrance) {
+        Ok(()) => {}
+        Err((index, Failure::Reported(cause))) if !is_statement(&lines[index].text) => {
+            stop(run, cx, &lines[index..], row_count, &cause)
+        }
+        Err((index, failure)) => {
+            checkpoint.restore(run, role, cx);
+            let Mistake { offer, reason, .. } = failure.into();
+            let offers = Vec::from_iter(offer);
+            refuse(
+                run,
+                cx,
+                text,
+                Problem { number: lines[index].number, reason, offers, ..Problem::default() },
+            );
+        }
+    }
+}
+
+/// Runs the postponed lines if their seek has arrived. If it was stopped, or one of the lines fails, the rest goes back on the
+/// command line. Nothing is taken back, because the visitor has seen the lines before them take effect.
+pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance: Entrance) {
+    if run.seek_goal().is_some() {
+        return;
+    }
+    let mut texts = std::mem::take(&mut run.stage.postponed);
+    let mut mistake = None;
+    if texts.first().is_some_and(|first| first.at != run.now) {
+        mistake = Some(Mistake::new(None, phrase!("paste.interrupted").to_string()));
+    }
+    while mistake.is_none() && !texts.is_empty() {
+        let mut next = Rc::unwrap_or_clone(texts.remove(0));
+        run.step_scope = next.step_scope;
+        if let Err((index, failure)) = run_lines(run, role, cx, &next.lines, next.progress.clone(), entrance)
+        {
+            next.lines.drain(..index);
+            let reason =
+                report_stop(run, &next.lines, next.progress.row_count, &Mistake::from(failure).reason);
+            mistake = Some(Mistake::new(None, reason));
+            texts.insert(0, Rc::new(next));
+        }
+    }
+    if let Some(mistake) = mistake {
+        run.stage.postponed = texts;
+        let text = [run.stage.print_postponed(), cx.screen.field.input.clone()].join(
+            "
+",
+        );
+        run.stage.postponed.clear();
+        keep(run, cx, text.trim_end().into(), mistake);
+    }
+}
+
+/// Runs lines until one fails, and returns its position. The lines that meet a far seek are postponed.
+fn run_lines(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    lines: &[PlannedLine],
+    mut progress: PasteProgress,
+    entrance: Entrance,
+) -> Result<(), (usize, Failure)> {
     // A paste is one undo step, unless its own `undo` needs a step for each line.
     let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
-    let mut last_ids = Vec::new();
     for (index, line) in lines.iter().enumerate() {
+        if let Some(at) = run.seek_goal().filter(|_| run.is_seeking_far()) {
+            let step_scope = if index == 0 { StepScope::Empty } else { run.step_scope };
+            let rest = PostponedLines { lines: lines[index..].into(), at, progress, step_scope };
+            run.stage.postponed.push(Rc::new(rest));
+            return Ok(());
+        }
         if has_undo {
             undo::end_step(run);
         }
         let first_id = run.stage.queue.next_id();
-        cx.request(Request::Remember(line.text.clone()));
-        if let Some(note) = &line.note {
-            run.list_command(Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())));
-            continue;
-        }
         let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));
-        let result = match find_unknown_name(run, &line.text) {
-            Some(mistake) => Err(mistake.into()),
-            None => command::run_line(run, role, cx, &line.text, &line.text, entrance).or_else(|failure| {
-                if is_expected && run.last_statement.refused.is_some() { Ok(()) } else { Err(failure) }
-            }),
-        };
-        let Mistake { offer, reason, .. } = match result {
-            Ok(()) => {
-                // After another branch or run was opened, the ids begin again.
-                let next_id = run.stage.queue.next_id();
-                last_ids.truncate(last_ids.partition_point(|id| *id < next_id));
-                last_ids.extend((first_id..next_id).next_back());
-                continue;
-            }
-            Err(Failure::Reported(cause)) if !is_statement(&line.text) => {
-                return stop(run, cx, &lines[index..], text.lines().count(), &cause);
-            }
-            Err(failure) => failure.into(),
-        };
-        checkpoint.restore(run, role, cx);
-        let offers = Vec::from_iter(offer);
-        return refuse(run, cx, text, Problem { number: line.number, reason, offers, ..Problem::default() });
+        run_planned_line(run, role, cx, line, is_expected, entrance).map_err(|failure| (index, failure))?;
+        // After another branch or run was opened, the ids begin again.
+        let next_id = run.stage.queue.next_id();
+        progress.last_ids.truncate(progress.last_ids.partition_point(|id| *id < next_id));
+        progress.last_ids.extend((first_id..next_id).next_back());
     }
-    if lines.len() != 1 && !run.stage.queue.add_paste(lines.len(), &last_ids) {
-        print_line(run, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
+    let PasteProgress { command_count, answers, last_ids, .. } = progress;
+    if command_count != 1 && !run.stage.queue.add_paste(command_count, &last_ids) {
+        print_line(run, LineContent::Remark(phrase!("console.ran", n = command_count).to_string()));
     }
     if answers > 0 {
         print_line(run, LineContent::Remark(phrase!("paste.skipped", n = answers).to_string()));
     }
+    Ok(())
+}
+
+/// Runs one line. With `expects_refusal`, the cluster's refusal is no failure.
+fn run_planned_line(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    line: &PlannedLine,
+    expects_refusal: bool,
+    entrance: Entrance,
+) -> Result<(), Failure> {
+    cx.request(Request::Remember(line.text.clone()));
+    if let Some(note) = &line.note {
+        run.list_command(Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())));
+        return Ok(());
+    }
+    if let Some(mistake) = find_unknown_name(run, &line.text) {
+        return Err(mistake.into());
+    }
+    let result = command::run_line(run, role, cx, &line.text, &line.text, entrance);
+    if expects_refusal && run.last_statement.refused.is_some() { Ok(()) } else { result }
 }
 
 fn is_statement(text: &str) -> bool {
@@ -237,8 +309,15 @@ fn is_statement(text: &str) -> bool {
     lines.iter().any(|line| matches!(line, Line::Act(_) | Line::At { line: Some(_), .. }))
 }
 
-/// Reports that the first of the lines that are `left` has failed, in a text of `all` lines.
+/// Reports that the first of the lines that are `left` has failed, in a text of `all` lines, and puts them back in the field.
 fn stop(run: &mut Run, cx: &mut Context, left: &[PlannedLine], all: usize, cause: &str) {
+    let reason = report_stop(run, left, all, cause);
+    let texts: Vec<&str> = left.iter().map(|line| line.text.as_str()).collect();
+    keep(run, cx, texts.join("\n"), Mistake::new(None, reason));
+}
+
+/// Prints where a text has stopped, and returns that sentence with the cause.
+fn report_stop(run: &mut Run, left: &[PlannedLine], all: usize, cause: &str) -> String {
     let rest = match left.len() - 1 {
         0 => phrase!("console.stopped.last"),
         1 => phrase!("console.stopped.one"),
@@ -247,6 +326,5 @@ fn stop(run: &mut Run, cx: &mut Context, left: &[PlannedLine], all: usize, cause
     let place = phrase!("console.stopped", n = left[0].number, all = all, line = &left[0].text, rest = rest)
         .to_string();
     print_line(run, LineContent::Error(place.clone()));
-    let texts: Vec<&str> = left.iter().map(|line| line.text.as_str()).collect();
-    keep(run, cx, texts.join("\n"), Mistake::new(None, join_sentences([place, cause.into()])));
+    join_sentences([place, cause.into()])
 }

@@ -158,14 +158,14 @@ fn run_remaining(run: &mut Run, role: &mut Role, cx: &mut Context) {
 
 /// Lets the script go on in the next frames.
 fn start(run: &mut Run, stops_after_line: bool) {
-    run.job = Some(Job::Script { seek: run.seek_goal() });
+    run.job = Some(Job::Script { seek: run.seek_target() });
     Rc::make_mut(&mut run.script_progress).stops_after_line = stops_after_line;
 }
 
 /// Stops the running script, if there is one.
 pub fn stop(run: &mut Run, cx: &mut Context) {
     if run.runs_script() {
-        run.job = run.seek_goal().map(Job::Seek);
+        run.job = run.seek_target().map(Job::Seek);
         cx.save();
     }
 }
