@@ -1,5 +1,7 @@
 //! An allocator that measures memory use per thread.
 
+#![allow(dead_code, reason = "each test program uses only one measure")]
+
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 
@@ -11,6 +13,8 @@ static ALLOCATOR: CountingAllocator = CountingAllocator;
 thread_local! {
     /// The bytes that this thread has allocated minus those it has freed, and the peak of that number.
     static ALLOCATED: Cell<(isize, isize)> = const { Cell::new((0, 0)) };
+    /// The bytes that this thread has ever allocated.
+    static TOTAL: Cell<usize> = const { Cell::new(0) };
 }
 
 /// Returns the peak number of bytes that `work` allocates on this thread.
@@ -19,6 +23,13 @@ pub fn peak(work: impl FnOnce()) -> usize {
     ALLOCATED.set((before, before));
     work();
     usize::try_from(ALLOCATED.get().1 - before).unwrap_or(0)
+}
+
+/// Returns the number of bytes that `work` allocates on this thread, including those that it frees again.
+pub fn total(work: impl FnOnce()) -> usize {
+    let before = TOTAL.get();
+    work();
+    TOTAL.get() - before
 }
 
 fn count(bytes: isize) {
@@ -30,6 +41,7 @@ fn count(bytes: isize) {
 unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as isize);
+        TOTAL.set(TOTAL.get() + layout.size());
         unsafe { System.alloc(layout) }
     }
 

@@ -14,6 +14,7 @@ mod embedding;
 #[path = "../common/fixture.rs"]
 mod fixture;
 mod goals;
+mod growth;
 #[path = "../common/invocation.rs"]
 mod invocation;
 mod layering;
@@ -21,6 +22,8 @@ mod layering;
 mod listing;
 #[path = "../common/long_runs.rs"]
 mod long_runs;
+#[path = "../common/memory.rs"]
+mod memory;
 mod observation;
 mod old_meanings;
 mod palette;

@@ -15,6 +15,7 @@ pub mod clock;
 mod rng;
 
 pub mod client;
+pub mod clients;
 pub mod disk;
 pub mod machine;
 pub mod network;

@@ -1,26 +1,22 @@
 //! The model for transactions: many registers, of which one call reads and writes several at once.
 
-use std::sync::Arc;
-
 use crate::check::linearize::Model;
 use crate::check::recorded::Lookahead;
 use crate::check::recorded::cell::{Cell, CellAnswer, CellOperation, Value};
-
-/// Registers per chunk. The search keeps many states, and they share the chunks that did not change.
-const REGISTERS_PER_CHUNK: usize = 16;
+use crate::store::SharedMap;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Table;
 
-type Registers = Vec<Arc<[Value; REGISTERS_PER_CHUNK]>>;
+/// The values by register number. The search keeps and compares many states, which must not cost more with more registers.
+type Registers = SharedMap<usize, Value>;
 
 /// The operations of one call, each with the number of its register.
 pub type Transaction = Vec<(usize, CellOperation)>;
 
-/// Returns at least `count` registers that hold `initial`.
+/// Returns `count` registers that hold `initial`.
 pub fn registers(count: usize, initial: &Value) -> Registers {
-    let chunk = Arc::new(std::array::from_fn(|_| initial.clone()));
-    vec![chunk; count.div_ceil(REGISTERS_PER_CHUNK)]
+    (0..count).map(|register| (register, initial.clone())).collect()
 }
 
 impl Model for Table {
@@ -30,11 +26,11 @@ impl Model for Table {
 
     fn step(state: &mut Registers, call: &Transaction) -> Vec<CellAnswer> {
         let apply = |(register, operation): &(usize, CellOperation)| {
-            let (chunk, index) = (&mut state[register / REGISTERS_PER_CHUNK], register % REGISTERS_PER_CHUNK);
-            match Cell::reads_only(operation) {
-                true => CellAnswer::Found(chunk[index].clone()),
-                false => Cell::step(&mut Arc::make_mut(chunk)[index], operation),
-            }
+            let answer = match Cell::reads_only(operation) {
+                true => state.get(register).cloned().map(CellAnswer::Found),
+                false => state.update(register, |value| Cell::step(value, operation)),
+            };
+            answer.expect("every register is in the table")
         };
         call.iter().map(apply).collect()
     }

@@ -46,15 +46,15 @@ pub(super) fn check_match_index(
 
 /// Checks that no leader holds a lease after another was elected in a later term.
 pub(super) fn check_leases(cluster: &Cluster, records: &Records, report: &mut Report) {
-    let Some((latest, others)) = records.leaders.last_key_value() else { return };
+    let latest = records.latest_term;
+    let Some(other) = records.leaders_of(latest).first().map(|leader| leader.server) else { return };
     for (id, machine) in &cluster.machines {
         let Some(server) = machine.host.as_ref().map(|host| &host.server) else { continue };
         let Role::Leader(leader) = &server.role else { continue };
         let now = machine.clock.local_time(cluster.now);
         let holds = server.options.lease && leader.lease_until.is_some_and(|until| now < until);
-        let Some(other) = others.first().map(|other| other.server) else { continue };
-        if holds && *latest > server.current_term {
-            report_stale_lease(*id, server.current_term, other, *latest, report);
+        if holds && latest > server.current_term {
+            report_stale_lease(*id, server.current_term, other, latest, report);
         }
     }
 }

@@ -20,7 +20,6 @@ use super::report::{Report, ViolationDetails};
 use super::states::AppliedEntry;
 use super::{beliefs, elections, logs, monotonic, states, well_formed};
 use crate::host::Host;
-use crate::host::digest::hash;
 use crate::raft::note::Note;
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
@@ -30,6 +29,7 @@ use crate::sim::machine::Machine;
 use crate::sim::packet::{Body, Packet, WatchRequest};
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, DiskFault, Operation, Party, Setup, Statement};
+use crate::store::quick_hash;
 
 /// The number of events between full comparisons of one server's logs.
 const SWEEP_INTERVAL: u64 = 4096;
@@ -183,7 +183,7 @@ impl InvariantChecker {
                 made.into_iter().for_each(|made| self.record_step(cluster, event, made.into()));
             }
             EventDetail::Expired { server, index, keys } => {
-                self.expired_keys_hash = Some(hash(keys));
+                self.expired_keys_hash = Some(quick_hash::short(keys));
                 self.changes.record_expired(*server, *index, keys);
             }
             EventDetail::Server(leader, Note::Matched { follower, index }) if !is_hand_made(event) => {

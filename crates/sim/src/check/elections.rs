@@ -29,10 +29,10 @@ pub(super) fn check(observed: &Observation, records: &mut Records, report: &mut 
 
 /// Records an election, even if the leader stepped down again within the same event.
 pub(super) fn record_election(id: ServerId, term: Term, records: &mut Records, report: &mut Report) {
-    let known = records.leaders.get(&term).into_iter().flatten().any(|leader| leader.server == id);
+    let known = records.leaders_of(term).iter().any(|leader| leader.server == id);
     if !known {
         check_single_leader(id, term, records, report);
-        records.leaders.entry(term).or_default().push(Leader { server: id, log: None });
+        records.add_leader(term, Leader { server: id, log: None });
     }
 }
 
@@ -50,7 +50,7 @@ fn check_append_only(observed: &Observation, term: Term, report: &mut Report) {
 
 /// At most one leader can be elected in a given term (§5.2).
 fn check_single_leader(id: ServerId, term: Term, records: &Records, report: &mut Report) {
-    let others = records.leaders.get(&term).into_iter().flatten().map(|leader| leader.server);
+    let others = records.leaders_of(term).iter().map(|leader| leader.server);
     for other in others.filter(|other| *other != id) {
         report.add(Invariant::ElectionSafety, (term.0, server_pair_hash(id, other)), || ViolationDetails {
             servers: vec![other, id],
@@ -85,15 +85,15 @@ pub(super) fn check_later_leaders(
     records: &Records,
     report: &mut Report,
 ) {
-    for (term, leaders) in records.leaders.range(committed.in_term.next()..) {
+    for (term, leaders) in records.leaders_after(committed.in_term) {
         for Leader { server, log } in leaders {
             let now = cluster.machines.get(server).and_then(|machine| machine.host.as_ref());
             let now =
-                now.filter(|host| term_as_leader(&host.server) == Some(*term)).map(|host| &host.server.log);
+                now.filter(|host| term_as_leader(&host.server) == Some(term)).map(|host| &host.server.log);
             let then = log.as_ref().is_none_or(|log| log.holds(index, committed.term));
             let still = now.is_none_or(|log| index < log.prefix.index || log.term(index) == committed.term);
             if !then || !still {
-                report_missing_entry(*server, *term, index, committed, report);
+                report_missing_entry(*server, term, index, committed, report);
             }
         }
     }
@@ -122,8 +122,6 @@ fn record_leader(observed: &Observation, term: Term, records: &mut Records) {
     let running = observed.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     let oldest = running.filter_map(|host| term_as_leader(&host.server)).min().unwrap_or(term);
     let log = (oldest < term).then(|| observed.log.clone());
-    records.leaders.entry(term).or_default().push(Leader { server: observed.id, log });
-    for leader in records.leaders.range_mut(..=oldest).flat_map(|(_, leaders)| leaders) {
-        leader.log = None;
-    }
+    records.add_leader(term, Leader { server: observed.id, log });
+    records.drop_leader_logs(oldest);
 }

@@ -10,6 +10,7 @@
 //! Every step is recorded, and replaying the steps gives the same verdict.
 
 mod blame;
+mod lines;
 mod revision_log;
 
 use std::collections::BTreeMap;
@@ -25,11 +26,9 @@ use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{Given, Operation, ReadMode};
 use crate::sim::watch::WatchEvent;
-use crate::store::{Bytes, Command, Response, WatchTarget};
+use crate::store::{Command, Response, WatchTarget};
+use lines::{LineId, Lines};
 use revision_log::RevisionLog;
-
-/// The maximum number of worlds explored for one answer. Beyond it the verdict is *not decided*.
-const BUDGET: usize = 4_000;
 
 /// The client number used for commands in the setup's logs.
 const NOBODY: u32 = 0;
@@ -38,19 +37,12 @@ const NOBODY: u32 = 0;
 #[derive(Clone, Debug)]
 pub struct History {
     beginning: Arc<Beginning>,
-    /// What the store held at the start.
-    initial_keys: Arc<State>,
-    lines: Vec<Arc<Line<StoreModel>>>,
-    line_of: Arc<BTreeMap<Bytes, usize>>,
-    /// The line for all present and future keys, once a command such as `KEYS` has read them all.
-    all_keys_line: Option<usize>,
+    lines: Lines,
     /// The open calls, at most one per client.
     open_calls: Vec<OpenCall>,
     revision_log: RevisionLog,
     moments: SparseTable<Moment, 16>,
     count: u64,
-    /// An additional limit on the steps of each search for an order.
-    steps: usize,
 }
 
 /// The commands that were in the logs before the first call.
@@ -66,7 +58,7 @@ pub struct Beginning {
 #[derive(Clone, Copy, Debug)]
 struct OpenCall {
     call: CallId,
-    line: usize,
+    line: LineId,
     /// The network made a copy of its request, which may arrive after the refusal of another.
     was_duplicated: bool,
 }
@@ -141,23 +133,18 @@ impl History {
     /// Like [`after`](History::after), but limits each search for an order to `steps`.
     pub fn within(beginning: Beginning, steps: usize) -> History {
         let beginning = Arc::new(beginning);
+        let mut keys = State::default();
+        beginning.happened.iter().for_each(|command| drop(StoreModel::step(&mut keys, command)));
         let mut history = History {
             beginning: beginning.clone(),
-            initial_keys: Arc::default(),
-            lines: Vec::new(),
-            line_of: Arc::default(),
-            all_keys_line: None,
+            lines: Lines::new(keys, steps),
             open_calls: Vec::new(),
             revision_log: RevisionLog::default(),
             moments: SparseTable::default(),
             count: 0,
-            steps,
         };
-        let mut keys = State::new();
-        beginning.happened.iter().for_each(|command| drop(StoreModel::step(&mut keys, command)));
         let changes = Changes::of(&beginning.happened);
         changes.into_iter().for_each(|change| history.revision_log.changed(change.into()));
-        history.initial_keys = Arc::new(keys);
         for (number, command) in (1..).zip(&beginning.may_happen) {
             history.begin((NOBODY, number), command.clone());
             history.end((NOBODY, number), CallEvent::Lost);
@@ -207,20 +194,17 @@ impl History {
 
     /// Returns an up-to-date verdict. This can be slow if many calls overlap.
     pub fn verdict_now(&self) -> Verdict {
-        let lines = self.lines.iter().map(|line| line.verdict_now());
-        lines.chain([self.revision_log.verdict()]).max().unwrap_or(Verdict::Linearizable)
+        self.lines.verdict(&Line::verdict_now).max(self.revision_log.verdict())
     }
 
     /// Returns the verdict after searching at most `steps` steps per line.
     pub fn verdict_after(&self, steps: usize) -> Verdict {
-        let lines = self.lines.iter().map(|line| line.verdict_after(steps));
-        lines.chain([self.revision_log.verdict()]).max().unwrap_or(Verdict::Linearizable)
+        self.lines.verdict(&|line| line.verdict_after(steps)).max(self.revision_log.verdict())
     }
 
     /// Returns the latest verdict without searching. It may lag if many calls overlap.
     pub fn verdict(&self) -> Verdict {
-        let lines = self.lines.iter().map(|line| line.verdict());
-        lines.chain([self.revision_log.verdict()]).max().unwrap_or(Verdict::Linearizable)
+        self.lines.verdict(&Line::verdict).max(self.revision_log.verdict())
     }
 
     /// Returns the latest revision and the oldest that can be read.
@@ -229,74 +213,17 @@ impl History {
     }
 
     fn begin(&mut self, call: CallId, command: Command) {
-        let line = if command.reads_all_keys() { self.whole_line() } else { self.line_for(command.keys()) };
+        let line = self.lines.line_for(&command);
         self.open_calls.push(OpenCall { call, line, was_duplicated: false });
-        Arc::make_mut(&mut self.lines[line]).begin(call, Arc::new(command));
+        self.lines.update(line, |line| line.begin(call, Arc::new(command)));
     }
 
     /// Ends a call. Returns its line if that has just stopped being linearizable.
-    fn end(&mut self, call: CallId, event: CallEvent) -> Option<usize> {
+    fn end(&mut self, call: CallId, event: CallEvent) -> Option<LineId> {
         let index = self.open_calls.iter().position(|open| open.call == call)?;
-        let OpenCall { line: number, was_duplicated: copied, .. } = self.open_calls.swap_remove(index);
-        let line = Arc::make_mut(&mut self.lines[number]);
-        let before = line.verdict();
-        carry_out(line, call, &event.unless_copied(copied));
-        let broken = line.verdict() == Verdict::NotLinearizable && before != Verdict::NotLinearizable;
-        broken.then_some(number)
-    }
-
-    /// Returns the line for these keys, merging lines if necessary.
-    fn line_for<'a>(&mut self, keys: impl IntoIterator<Item = &'a Bytes>) -> usize {
-        let mut line = None;
-        for key in keys {
-            let other = self.line_of_key(key);
-            line = Some(match line {
-                Some(line) if line != other => self.join(line, other),
-                _ => other,
-            });
-        }
-        line.expect("a command names a key")
-    }
-
-    /// Merges all lines into one, which also covers keys that appear later.
-    fn whole_line(&mut self) -> usize {
-        if let Some(line) = self.all_keys_line {
-            return line;
-        }
-        let keys: Vec<Bytes> = self.initial_keys.keys().chain(self.line_of.keys()).cloned().collect();
-        let line = if keys.is_empty() { self.new_line(State::new()) } else { self.line_for(&keys) };
-        self.all_keys_line = Some(line);
-        line
-    }
-
-    fn line_of_key(&mut self, key: &Bytes) -> usize {
-        if let Some(line) = self.line_of.get(key) {
-            return *line;
-        }
-        if let Some(line) = self.all_keys_line {
-            Arc::make_mut(&mut self.line_of).insert(key.clone(), line);
-            return line;
-        }
-        let state = self.initial_keys.get_key_value(key).map(|(key, held)| (key.clone(), held.clone()));
-        let line = self.new_line(state.into_iter().collect());
-        Arc::make_mut(&mut self.line_of).insert(key.clone(), line);
-        line
-    }
-
-    fn new_line(&mut self, state: State) -> usize {
-        self.lines.push(Arc::new(Line::new(state, BUDGET).within(self.steps)));
-        self.lines.len() - 1
-    }
-
-    fn join(&mut self, line: usize, other: usize) -> usize {
-        let empty = Arc::new(Line::new(State::new(), BUDGET));
-        let joined = std::mem::replace(&mut self.lines[other], empty);
-        let both = |left: &State, right: &State| left.clone().into_iter().chain(right.clone()).collect();
-        Arc::make_mut(&mut self.lines[line]).join(Arc::unwrap_or_clone(joined), both);
-        let open_calls = self.open_calls.iter_mut().map(|call| &mut call.line);
-        let lines = Arc::make_mut(&mut self.line_of).values_mut().chain(open_calls);
-        lines.filter(|number| **number == other).for_each(|number| *number = line);
-        line
+        let OpenCall { line, was_duplicated, .. } = self.open_calls.swap_remove(index);
+        let event = event.unless_copied(was_duplicated);
+        self.lines.update(line, |line| carry_out(line, call, &event)).then_some(line)
     }
 }
 

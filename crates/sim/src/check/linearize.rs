@@ -123,6 +123,11 @@ impl<M: Lookahead> Line<M> {
         self.verdict
     }
 
+    /// Returns whether any verdict on this line may be another than *linearizable*.
+    pub(super) fn is_doubtful(&self) -> bool {
+        self.verdict != Verdict::Linearizable || self.behind.is_some()
+    }
+
     /// Returns an up-to-date verdict, searching if the line is behind.
     pub fn verdict_now(&self) -> Verdict {
         self.verdict_after(self.usual_steps())

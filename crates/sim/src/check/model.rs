@@ -5,34 +5,19 @@
 
 mod hashes;
 mod keys;
-mod plain;
 mod sets;
+mod state;
 mod strings;
-
-use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use super::changes::written_keys;
 use super::linearize::Model;
 use super::recorded::Lookahead;
 use crate::store::{Bytes, Code, Command, Contents, Response};
-pub use plain::{KeyValue, Keys, StoredKey, StoredValue};
+pub use state::{State, StoredKey};
 
-/// The contents of the store. A clone shares the values. They are behind a pointer, because most states have one key, and
-/// a `BTreeMap` has room for eleven.
-pub(super) type State = BTreeMap<Bytes, Arc<ModelKey>>;
-
-/// The model of the key-value store, as the judge uses it.
+/// The model of the key-value store.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct StoreModel;
-
-/// An existing key.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct ModelKey {
-    held: Contents,
-    /// Whether it has a deadline.
-    mortal: bool,
-}
+pub struct StoreModel;
 
 /// The answer that a client must get.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -87,20 +72,8 @@ impl Model for StoreModel {
     }
 
     fn by_itself(keys: &State) -> impl Iterator<Item = State> {
-        expire_one(keys, |kept| kept.mortal)
+        keys.expire_one()
     }
-}
-
-/// Returns the states that can follow without a command: one for each key that may expire.
-fn expire_one<K: Clone>(
-    keys: &BTreeMap<Bytes, K>,
-    is_mortal: impl Fn(&K) -> bool,
-) -> impl Iterator<Item = BTreeMap<Bytes, K>> {
-    keys.iter().filter(move |(_, kept)| is_mortal(kept)).map(|(gone, _)| {
-        let mut keys = keys.clone();
-        keys.remove(gone);
-        keys
-    })
 }
 
 /// No lookahead: one answer says too little about a state of several keys.
@@ -128,19 +101,10 @@ impl Lookahead for StoreModel {
     }
 }
 
-fn value_of<'a>(keys: &'a State, key: &Bytes) -> Option<&'a Contents> {
-    keys.get(key).map(|kept| &kept.held)
-}
-
 /// Stores a key's value and keeps its deadline. Removes the key if the value is empty.
 fn store_value(keys: &mut State, key: &Bytes, empty: bool, held: Contents) {
-    if empty {
-        keys.remove(key);
-    } else if let Some(kept) = keys.get_mut(key) {
-        *kept = Arc::new(ModelKey { held, mortal: kept.mortal });
-    } else {
-        keys.insert(key.clone(), Arc::new(ModelKey { held, mortal: false }));
-    }
+    let mortal = keys.is_mortal(key);
+    keys.set(key, (!empty).then_some(StoredKey { held, mortal }));
 }
 
 impl ExpectedAnswer {

@@ -13,7 +13,11 @@ pub(super) struct Records {
     /// All entries up to this index are recorded as committed.
     pub committed_up_to: Index,
     /// The leaders of each term, in the order they were seen.
-    pub leaders: BTreeMap<Term, Vec<Leader>>,
+    leaders: SparseTable<Vec<Leader>, 8>,
+    /// The highest term that had a leader.
+    pub latest_term: Term,
+    /// The terms in which a leader still has its `log`.
+    terms_with_logs: Vec<Term>,
     /// What disks held when they were wiped.
     pub wiped: BTreeMap<ServerId, LogCopy>,
 }
@@ -73,6 +77,29 @@ pub(super) struct Leader {
 impl Records {
     pub fn at(&mut self, index: Index) -> &mut IndexRecord {
         self.by_index.slot(index.0).get_or_insert_default()
+    }
+
+    /// Returns the leaders of a term, in the order they were seen.
+    pub fn leaders_of(&self, term: Term) -> &[Leader] {
+        self.leaders.get(term.0).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the terms after this one that had leaders, with those leaders.
+    pub fn leaders_after(&self, term: Term) -> impl Iterator<Item = (Term, &Vec<Leader>)> {
+        self.leaders.from(term.next().0).map(|(term, leaders)| (Term(term), leaders))
+    }
+
+    pub fn add_leader(&mut self, term: Term, leader: Leader) {
+        self.terms_with_logs.extend(leader.log.is_some().then_some(term));
+        self.leaders.slot(term.0).get_or_insert_default().push(leader);
+        self.latest_term = self.latest_term.max(term);
+    }
+
+    /// Drops the logs of the leaders up to this term.
+    pub fn drop_leader_logs(&mut self, last: Term) {
+        for term in self.terms_with_logs.extract_if(.., |term| *term <= last) {
+            self.leaders.slot(term.0).iter_mut().flatten().for_each(|leader| leader.log = None);
+        }
     }
 
     /// Returns the record of an index, if there is one.

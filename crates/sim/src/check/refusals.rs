@@ -2,12 +2,12 @@
 //!
 //! That covers the answers NOTLEADER and BUSY, and writes that the simulator says can no longer happen.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use rpds::RedBlackTreeSetSync;
 
 use super::finding::Finding;
 use super::invariants::Invariant;
 use super::report::{Report, ViolationDetails};
+use super::sparse_table::SparseTable;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 use crate::sim::statement::ClientId;
@@ -20,10 +20,10 @@ type RequestKey = (u32, u64);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Refusals {
     /// The writes that were refused or ruled out.
-    refused: Arc<BTreeSet<RequestKey>>,
+    refused: RedBlackTreeSetSync<RequestKey>,
     /// Each client's last applied request, with its index and first server. Clients have one request open at a time,
     /// so earlier ones can't be refused any more.
-    applied: BTreeMap<u32, (u64, Index, ServerId)>,
+    applied: SparseTable<(u64, Index, ServerId), 8>,
     /// The last index that was applied.
     last_applied: Index,
 }
@@ -31,8 +31,10 @@ pub(super) struct Refusals {
 impl Refusals {
     /// Records that a write was refused or ruled out.
     pub(crate) fn record_refused(&mut self, client: ClientId, sequence: u64, report: &mut Report) {
-        Arc::make_mut(&mut self.refused).insert((client.0, sequence));
-        if let Some((_, index, server)) = self.applied.get(&client.0).filter(|(last, ..)| *last == sequence) {
+        self.refused.insert_mut((client.0, sequence));
+        if let Some((_, index, server)) =
+            self.applied.get(client.0.into()).filter(|(last, ..)| *last == sequence)
+        {
             report_applied_refusal((client.0, sequence), *index, *server, report);
         }
     }
@@ -52,7 +54,7 @@ impl Refusals {
         self.last_applied = index;
         let Payload::Command(bytes) = payload else { return };
         let Some((client, sequence)) = client_and_sequence(bytes).filter(|_| !repeated) else { return };
-        self.applied.insert(client, (sequence, index, server));
+        *self.applied.slot(client.into()) = Some((sequence, index, server));
         if self.refused.contains(&(client, sequence)) {
             report_applied_refusal((client, sequence), index, server, report);
         }

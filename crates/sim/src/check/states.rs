@@ -10,14 +10,13 @@ use super::mirror::same_payload;
 use super::observation::Observation;
 use super::records::{Applied, Records};
 use super::report::{Report, ViolationDetails, pair_key};
-use crate::host::digest::{RecordSum, hash};
 use crate::raft::log::Payload;
 use crate::raft::server::{Effect, Snapshot};
 use crate::raft::{Index, ServerId, Term};
-use crate::store::{Response, Store};
+use crate::store::{Response, Store, quick_hash};
 
-/// Up to this index the checker computes the digest from scratch after every event.
-const MAX_RECOMPUTED_INDEX: Index = Index(64);
+/// Up to this index the checker takes the digest itself after every event, and doesn't rely on the host's report.
+const MAX_INSPECTED_INDEX: Index = Index(64);
 
 /// What is known of an entry that was applied.
 #[derive(Clone, Copy, Default)]
@@ -30,7 +29,7 @@ pub(super) struct AppliedEntry<'a> {
 
 /// Hashes the result of an entry: its answer, whether it was a duplicate, and the keys that expired first.
 pub(super) fn hash_outcome(response: Option<&Response>, repeated: bool, expired: Option<u64>) -> u64 {
-    hash(&(response, repeated, expired))
+    quick_hash::short(&(response, repeated, expired))
 }
 
 /// Compares an applied entry with the first one applied at its index.
@@ -92,7 +91,7 @@ pub(super) fn check_snapshot_end(observed: &Observation, records: &mut Records, 
     }
 }
 
-/// Recomputes and compares the store's digest if that is due. Returns the applied index, or `None` if the comparison
+/// Takes and compares the store's digest if that is due. Returns the applied index, or `None` if the comparison
 /// has to wait.
 pub(super) fn check_store(
     observed: &Observation,
@@ -102,7 +101,7 @@ pub(super) fn check_store(
     let (index, store) = (observed.server.last_applied, &observed.host.store);
     let before = observed.before.and_then(|before| before.store_checked_at);
     let has_digests = observed.cluster.store_digests.is_some();
-    if has_digests && index > MAX_RECOMPUTED_INDEX && before.is_some() && !observed.change.prefix_moved {
+    if has_digests && index > MAX_INSPECTED_INDEX && before.is_some() && !observed.change.prefix_moved {
         return Some(index);
     }
     if before == Some(index) && !observed.change.prefix_moved {
@@ -111,7 +110,7 @@ pub(super) fn check_store(
     if store_lags_behind(observed) {
         return None;
     }
-    compare_digest(observed.id, index, RecordSum::of(store).digest(store), records, report);
+    compare_digest(observed.id, index, store.fingerprint(), records, report);
     Some(index)
 }
 
@@ -123,7 +122,7 @@ pub(super) fn compare_snapshot(
     report: &mut Report,
 ) {
     let store = Store::from_snapshot(&snapshot.data).unwrap_or_default();
-    compare_digest(id, snapshot.prefix.index, RecordSum::of(&store).digest(&store), records, report);
+    compare_digest(id, snapshot.prefix.index, store.fingerprint(), records, report);
 }
 
 /// Compares the digest of a server's store with that of the first server that applied `index`.

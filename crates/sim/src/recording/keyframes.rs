@@ -7,10 +7,8 @@ use super::Moment;
 use crate::check::CheckedCluster;
 use crate::figures::Figures;
 use crate::raft::{Micros, ServerId, Time};
-use crate::sim::client::Client;
 use crate::sim::event::{Event, EventId};
 use crate::sim::machine::Machine;
-use crate::sim::statement::ClientId;
 
 /// The full state of a run at one moment.
 #[derive(Clone, Debug)]
@@ -24,26 +22,23 @@ pub(super) struct Keyframe {
     pub latest_event: Option<Event>,
 }
 
-/// A cluster with its largest maps as lists. A `BTreeMap` has room for eleven, which would be a fifth of a keyframe.
+/// A cluster with its machines in a list. A `BTreeMap` has room for eleven, which would be a fifth of a keyframe.
 #[derive(Clone, Debug)]
 pub(super) struct PackedCluster {
     rest: CheckedCluster,
     machines: Box<[(ServerId, Machine)]>,
-    clients: Box<[(ClientId, Client)]>,
 }
 
 impl PackedCluster {
     pub fn of(checked: &CheckedCluster) -> PackedCluster {
         let mut rest = checked.clone();
         let machines = take(&mut rest.cluster.machines).into_iter().collect();
-        let clients = take(&mut rest.cluster.clients).into_iter().collect();
-        PackedCluster { rest, machines, clients }
+        PackedCluster { rest, machines }
     }
 
     pub fn unpack(self) -> CheckedCluster {
         let mut checked = self.rest;
         checked.cluster.machines.extend(self.machines);
-        checked.cluster.clients.extend(self.clients);
         checked
     }
 }

@@ -184,7 +184,7 @@ impl Player {
     pub fn act_as(&mut self, statement: Statement, line: CommandLine) -> Result<(), Refused> {
         let statement = self.checked.cluster.resolve_leader(&statement)?.into_owned();
         if !matches!(statement, Statement::Settle(_)) {
-            // Only the cluster can refuse. A copy of the checker would cost as much as there are keys.
+            // Only the cluster can refuse, so the checker needn't be copied.
             self.checked.cluster.clone().act(&statement)?;
         }
         // The real servers never executed this statement, so the rest of the run is simulated.

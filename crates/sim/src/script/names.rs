@@ -41,6 +41,17 @@ impl Names {
         Names { servers: cluster.machines.keys().copied().collect(), clients: clients.collect() }
     }
 
+    /// Returns whether a cluster has every server and client that a line needs. Unlike [`Names::of`], this doesn't visit all
+    /// clients.
+    pub(super) fn are_all_in(cluster: &Cluster, line: &Line) -> bool {
+        let mut named = NamedParties::default();
+        named.line(line);
+        named.needed.iter().all(|party| match party {
+            Party::Server(id) => *id == ServerId::LEADER || cluster.machines.contains_key(id),
+            Party::Client(id) => cluster.clients.contains_key(id),
+        })
+    }
+
     /// Reports the first unknown name in the line. `source` is the line's text.
     pub fn check(&self, line: &Line, source: &str) -> Result<(), Error> {
         self.check_and_list(line, source, &|| self.clone())

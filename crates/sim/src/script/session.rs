@@ -90,6 +90,7 @@ impl Session {
     /// Reports the first unknown name in a line. `source` is the line's text.
     pub fn check_names(&self, line: &Line, source: &str) -> Result<(), super::error::Error> {
         match &self.watched {
+            Some(watched) if Names::are_all_in(&watched.cluster, line) => Ok(()),
             Some(watched) => self.names().check_in(&watched.cluster, line, source),
             None => self.names().check(line, source),
         }

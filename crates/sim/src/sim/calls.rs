@@ -23,7 +23,7 @@ const QUICK_RETRY_PAUSE: Micros = Micros::millis(20);
 impl Cluster {
     /// Returns a client, after creating it if necessary.
     pub(super) fn client(&mut self, id: ClientId) -> &mut Client {
-        self.clients.entry(id).or_insert_with(|| Client::new(id))
+        self.clients.get_or_create(id)
     }
 
     /// Starts an operation, or queues it if the client is busy.

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::changes::ChangeRequest;
-use super::client::Client;
+use super::clients::Clients;
 use super::committed::Committed;
 use super::event::{Event, EventDetail, EventId, Loss, Trigger};
 use super::expired::Expiry;
@@ -41,7 +41,7 @@ pub struct Cluster {
     /// The servers' machines.
     pub machines: BTreeMap<ServerId, Machine>,
     /// All clients that have appeared so far.
-    pub clients: BTreeMap<ClientId, Client>,
+    pub clients: Clients,
     /// The load generators.
     pub loads: BTreeMap<ClientId, Generator>,
     /// The faults that come and go; `None` until the first one.
@@ -113,7 +113,7 @@ impl Cluster {
             settings,
             rules,
             machines: BTreeMap::new(),
-            clients: BTreeMap::new(),
+            clients: Clients::default(),
             loads: BTreeMap::new(),
             schedule: None,
             network: Network::new(seed),
@@ -236,16 +236,14 @@ impl Cluster {
         let timers = self.machines.iter().filter(|(_, m)| m.is_responsive());
         let timers =
             timers.filter_map(|(id, m)| m.timer.map(|t| (t.at, t.queue_order, NextEvent::Timer(*id))));
-        let clients = self.clients.iter();
-        let clients = clients
-            .filter_map(|(id, c)| c.deadline.map(|d| (d.at, d.queue_order, NextEvent::ClientTimer(*id))));
-        let watches = self.clients.iter().flat_map(|(id, c)| c.watches.iter().map(move |watch| (id, watch)));
-        let watches = watches
-            .map(|(id, w)| (w.deadline.at, w.deadline.queue_order, NextEvent::WatchTimer(*id, w.number)));
+        let clients = self.clients.next_timeout().map(|timeout| match timeout.watch {
+            Some(number) => (timeout.at, timeout.queue_order, NextEvent::WatchTimer(timeout.client, number)),
+            None => (timeout.at, timeout.queue_order, NextEvent::ClientTimer(timeout.client)),
+        });
         let loads = self.loads.iter().map(|(id, load)| (load.at, load.queue_order, NextEvent::Load(*id)));
         let expiry = if self.settings.expiry { self.next_expiry() } else { None };
         let expiry = expiry.map(|(at, id)| (at, u64::MAX, NextEvent::Expiry(id)));
-        let timers = timers.chain(clients).chain(watches).chain(loads).chain(expiry);
+        let timers = timers.chain(clients).chain(loads).chain(expiry);
         let timers = timers.filter(|_| self.settings.timers);
         // A fault comes first at its time, and even with `timers=off`, so that no setting can move it.
         let fault = self.schedule().and_then(|it| it.next_at(self)).map(|at| (at, 0, NextEvent::Schedule));
@@ -308,6 +306,7 @@ impl Cluster {
         if self.current.should_check_fates {
             self.rule_out_lost_writes();
         }
+        self.clients.update_indexes();
         let CurrentEvent { id, handled_packet: handled, details: news, .. } =
             std::mem::take(&mut self.current);
         let event = Event { id, at: self.now, cause, trigger, handled, news };

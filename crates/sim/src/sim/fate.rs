@@ -6,7 +6,6 @@
 //! Refusals use the same knowledge: a client only believes "not done" if no copy of its request was or can be
 //! applied.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::cluster::Cluster;
@@ -103,9 +102,7 @@ impl Cluster {
         if self.is_replay() {
             return;
         }
-        let unsettled =
-            self.clients.iter().flat_map(|(id, client)| client.unsettled.iter().map(|s| (id.0, *s)));
-        let mut gone: BTreeSet<RequestKey> = unsettled.collect();
+        let mut gone = self.clients.unsettled_writes();
         if gone.is_empty() {
             return;
         }

@@ -51,6 +51,18 @@ pub struct Process {
     pub random: RandomStream,
 }
 
+impl ServerState {
+    /// Makes the store share its records with `first`, which becomes this store if it is `None`. Call it for each
+    /// server as soon as it is decoded, so that the data is in memory twice at most.
+    pub fn share_records(&mut self, first: &mut Option<Store>) {
+        let Some(Process { host, .. }) = &mut self.process else { return };
+        match first {
+            Some(first) => host.store.share_records_with(first),
+            None => *first = Some(host.store.clone()),
+        }
+    }
+}
+
 impl Process {
     /// Starts a real server from its disk. The time is part of the seed, so no random state must survive a crash.
     pub fn start(id: ServerId, disk: &Durable, settings: &Settings, seed: u64, now: Time) -> Process {
@@ -184,8 +196,10 @@ impl Cluster {
             return Err(Refused::BadSetup(SetupProblem::GivenAndSaved));
         }
         let mut cluster = Cluster::empty(setup.seed, setup.settings.clone(), setup.rules);
+        let mut first_store = None;
         for saved in &setup.saved {
-            let (clock, state) = saved.decode().map_err(Refused::BadReplay)?;
+            let (clock, mut state) = saved.decode().map_err(Refused::BadReplay)?;
+            state.share_records(&mut first_store);
             cluster.replay.get_or_insert_with(|| Replay::new(clock).into());
             cluster.restore_machine(saved.server, state);
         }

@@ -11,7 +11,7 @@ use crate::store::Store;
 
 impl Cluster {
     /// Makes equal data of different servers share memory. No value changes.
-    pub(crate) fn share_memory(&mut self) {
+    pub fn share_memory(&mut self) {
         let (mut logs, mut stores): (Vec<&mut Log>, Vec<&mut Store>) = Default::default();
         let mut snapshots = Vec::new();
         for machine in self.machines.values_mut() {

@@ -119,8 +119,7 @@ impl Store {
             Command::Unwatch => Ok(Response::Ok),
             Command::History { key } => Ok(revisions::answer(self.history(key))),
             Command::Keys { prefix } => {
-                let from = self.records.range(prefix.clone()..).map(|(key, _)| key);
-                Ok(list(from.take_while(|key| key.starts_with(prefix))))
+                Ok(list(self.keys_from(prefix).take_while(|key| key.starts_with(prefix))))
             }
             Command::Ttl { key } => Ok(self.get(key).map_or(Response::Nil, |record| {
                 Response::Lasts(record.deadline.map(|deadline| deadline.saturating_sub(self.clock)))
@@ -168,11 +167,11 @@ impl Store {
         needs: Kind,
         put: impl FnOnce(&mut Contents) -> Option<T>,
     ) -> Result<T, Error> {
-        let records = Arc::make_mut(&mut self.records);
-        let new = || Arc::new(Record { value: Contents::empty(needs), revision: 0, deadline: None });
-        let record = records.entry(command.key().into()).or_insert_with(new);
-        let value = &mut Arc::make_mut(record).value;
-        put(value).ok_or_else(|| wrong_type(command, value, needs))
+        if self.get(command.key()).is_none() {
+            let empty = Record { value: Contents::empty(needs), revision: 0, deadline: None };
+            self.records.insert(command.key().into(), Arc::new(empty));
+        }
+        self.change_value(command, needs, put).expect("the key exists")
     }
 
     /// Removes items from the key's value, and returns how many.
@@ -182,12 +181,20 @@ impl Store {
         needs: Kind,
         take: impl FnOnce(&mut Contents) -> Option<usize>,
     ) -> Result<usize, Error> {
-        let records = Arc::make_mut(&mut self.records);
-        let Some(record) = records.get_mut(command.key()) else {
-            return Ok(0);
-        };
-        let value = &mut Arc::make_mut(record).value;
-        take(value).ok_or_else(|| wrong_type(command, value, needs))
+        self.change_value(command, needs, take).unwrap_or(Ok(0))
+    }
+
+    /// Changes the key's value. Returns `None` if the key does not exist.
+    fn change_value<T>(
+        &mut self,
+        command: &Command,
+        needs: Kind,
+        change: impl FnOnce(&mut Contents) -> Option<T>,
+    ) -> Option<Result<T, Error>> {
+        self.records.update(command.key(), |record| {
+            let value = &mut Arc::make_mut(record).value;
+            change(value).ok_or_else(|| wrong_type(command, value, needs))
+        })
     }
 }
 

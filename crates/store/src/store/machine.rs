@@ -9,13 +9,15 @@
 //!
 //! Clones are cheap (copy-on-write), because rewinding keeps many of them.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::changes::Changes;
 use super::revisions::PendingChange;
+use super::sessions::Sessions;
 use super::system::Disks;
-use super::{Bytes, Command, Error, Guarantee, Record, Request, Response, Session, multi};
+use super::{
+    Bytes, Command, Error, Guarantee, Record, Request, Response, Session, SharedMap, multi, quick_hash,
+};
 
 /// The replicated state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,10 +26,10 @@ pub struct Store {
     pub(super) clock: u64,
     pub(super) revision: u64,
     /// Never contains an empty hash or set.
-    pub(super) records: Arc<BTreeMap<Bytes, Arc<Record>>>,
+    pub(super) records: SharedMap<Bytes, Arc<Record>>,
     /// An index of the deadlines in `records`, earliest first.
-    pub(super) deadlines: Arc<BTreeSet<(u64, Bytes)>>,
-    pub(super) sessions: Arc<BTreeMap<u32, Session>>,
+    pub(super) deadlines: SharedMap<(u64, Bytes), ()>,
+    pub(super) sessions: Sessions,
     /// The recent changes. The last one made `revision`.
     pub(super) changes: Changes,
     /// The disks of real servers. `None` in a simulation, and until the log has [format 2](super::system).
@@ -72,7 +74,7 @@ impl Store {
         self.applied = index;
         self.clock = self.clock.max(stamp);
         let now = own_clock.unwrap_or(self.clock);
-        self.expire_sessions(now);
+        self.sessions.expire(now);
         self.expire(now)
     }
 
@@ -120,6 +122,17 @@ impl Store {
         }
     }
 
+    /// Makes the records that both stores have share memory, even if the stores differ. It visits all records.
+    pub fn share_records_with(&mut self, with: &Store) {
+        self.records.share_items_with(&with.records);
+    }
+
+    /// Returns a hash of the records, the sessions, the clock and the range of revisions, for comparing the stores of one
+    /// run. Unlike [`Store::digest`], it costs the same however large the store is.
+    pub fn fingerprint(&self) -> u64 {
+        quick_hash::short(&(&self.records, &self.sessions, self.clock, self.revision, self.oldest_revision()))
+    }
+
     /// The index of the last entry applied.
     pub fn applied(&self) -> u64 {
         self.applied
@@ -137,7 +150,7 @@ impl Store {
 
     /// Returns the log time at which the next key expires, or `None` if no key will.
     pub fn next_deadline(&self) -> Option<u64> {
-        self.deadlines.first().map(|(deadline, _)| *deadline)
+        self.deadlines.first_key().map(|(deadline, _)| *deadline)
     }
 
     /// Returns a key's record, or `None` if there is no such key.
@@ -155,13 +168,14 @@ impl Store {
         &'a self,
         prefix: &'a [u8],
     ) -> impl Iterator<Item = (&'a [u8], &'a Record)> {
-        let from = self.records.range(prefix.to_vec()..).take_while(move |(key, _)| key.starts_with(prefix));
+        let from =
+            self.records.iter_from(prefix.to_vec()).take_while(move |(key, _)| key.starts_with(prefix));
         from.map(|(key, record)| (key.as_slice(), record.as_ref()))
     }
 
     /// Iterates over the keys from `first` on, sorted.
     pub fn keys_from<'a>(&'a self, first: &[u8]) -> impl Iterator<Item = &'a Bytes> + use<'a> {
-        self.records.range(first.to_vec()..).map(|(key, _)| key)
+        self.records.iter_from(first.to_vec()).map(|(key, _)| key)
     }
 
     /// Returns the number of keys.
@@ -171,7 +185,7 @@ impl Store {
 
     /// Iterates over all sessions, sorted by client.
     pub fn sessions(&self) -> impl Iterator<Item = (u32, &Session)> {
-        self.sessions.iter().map(|(client, session)| (*client, session))
+        self.sessions.iter()
     }
 
     fn execute_request(&mut self, request: &Request) -> Applied {
@@ -238,46 +252,41 @@ impl Store {
 
     /// Returns the response for a duplicate request, or `None` if the request is new.
     pub fn cached_response(&self, client: u32, sequence: u64, command: &Command) -> Option<Response> {
-        self.sessions.get(&client)?.cached_response(sequence, command)
+        self.sessions.get(client)?.cached_response(sequence, command)
     }
 
     fn cache_response(&mut self, request: &Request, response: &Response) {
-        let sessions = Arc::make_mut(&mut self.sessions);
-        let session = sessions.entry(request.client).or_insert_with(|| Session::new(request.sequence));
-        session.cache_response(request, response.clone(), self.remembers_commands);
-        session.renew(request, self.clock);
-        if self.disks.is_some() {
-            session.limit_large_answers(self.clock);
+        if self.sessions.get(request.client).is_none() {
+            self.sessions.add(request.client, Session::new(request.sequence));
         }
+        let (now, is_real, remembers_commands) = (self.clock, self.disks.is_some(), self.remembers_commands);
+        self.sessions.update(request.client, &mut |session| {
+            session.cache_response(request, response, remembers_commands);
+            session.renew(request, now);
+            if is_real {
+                session.limit_large_answers(now);
+            }
+        });
     }
 
     /// Extends a session because its client retried. An expired session is only revived by a new request.
     fn renew(&mut self, request: &Request) {
-        let now = self.clock;
-        let session = Arc::make_mut(&mut self.sessions).get_mut(&request.client);
-        if let Some(session) = session.filter(|session| !session.answers.is_empty()) {
-            session.renew(request, now);
-            if self.disks.is_some() {
-                session.limit_large_answers(now);
+        let (now, is_real) = (self.clock, self.disks.is_some());
+        self.sessions.update(request.client, &mut |session| {
+            if !session.answers.is_empty() {
+                session.renew(request, now);
+                if is_real {
+                    session.limit_large_answers(now);
+                }
             }
-        }
+        });
     }
 
     /// Makes all sessions expire within `session_timeout` from now. This is how a shortened timeout takes
     /// effect for all clients, at the same index on every server.
     fn shorten_sessions(&mut self, session_timeout: u64) {
-        let latest = self.clock.saturating_add(session_timeout);
-        if session_timeout > 0 && self.sessions.values().any(|session| session.outlives(latest)) {
-            let long = Arc::make_mut(&mut self.sessions).values_mut();
-            long.filter(|session| session.outlives(latest))
-                .for_each(|session| session.expires = Some(latest));
-        }
-    }
-
-    fn expire_sessions(&mut self, now: u64) {
-        if self.sessions.values().any(|session| session.is_due(now)) {
-            let due = Arc::make_mut(&mut self.sessions).values_mut().filter(|session| session.is_due(now));
-            due.for_each(Session::expire);
+        if session_timeout > 0 {
+            self.sessions.shorten(self.clock.saturating_add(session_timeout));
         }
     }
 }

@@ -36,9 +36,11 @@ impl Contents {
         match value {
             Value::String(bytes) => Contents::String(bytes.clone()),
             Value::Hash(fields) => {
-                Contents::Hash(fields.iter().map(|(name, it)| (&name[..], &it[..])).collect())
+                Contents::Hash(fields.iter().map(|(name, it)| (name.clone(), it.clone())).collect())
             }
-            Value::Set(members) => Contents::Set(members.iter().map(|name| (&name[..], &[][..])).collect()),
+            Value::Set(members) => {
+                Contents::Set(members.iter().map(|name| (name.clone(), Bytes::new())).collect())
+            }
         }
     }
 

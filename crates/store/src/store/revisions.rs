@@ -60,16 +60,13 @@ impl Store {
     /// Records a change as the next revision. Returns `false`, and does nothing, if none of its keys existed
     /// before or exists now.
     pub(super) fn finish_change(&mut self, mut change: PendingChange) -> bool {
-        change.retain(|key, before| before.is_some() || self.records.contains_key(key));
+        change.retain(|key, before| before.is_some() || self.get(key).is_some());
         if change.is_empty() {
             return false;
         }
         self.revision += 1;
-        let records = Arc::make_mut(&mut self.records);
         for key in change.keys() {
-            if let Some(record) = records.get_mut(key) {
-                Arc::make_mut(record).revision = self.revision;
-            }
+            self.records.update(key, |record| Arc::make_mut(record).revision = self.revision);
         }
         self.changes.push(change.into_iter().collect());
         true
@@ -84,8 +81,8 @@ impl Store {
             self.remove(key);
             if let Some(record) = before {
                 let deadline = record.deadline.map(|deadline| (deadline, key.clone()));
-                deadline.map(|deadline| Arc::make_mut(&mut self.deadlines).insert(deadline));
-                Arc::make_mut(&mut self.records).insert(key.clone(), record.clone());
+                deadline.map(|deadline| self.deadlines.insert(deadline, ()));
+                self.records.insert(key.clone(), record.clone());
             }
         }
     }

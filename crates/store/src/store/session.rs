@@ -102,20 +102,28 @@ impl Session {
         }
     }
 
-    /// Whether the session's timeout has run out.
-    pub(super) fn is_due(&self, now: u64) -> bool {
-        self.expires.is_some_and(|expires| expires <= now)
+    /// Returns when the session expires, which is `u64::MAX` if it never will. Returns `None` if it has expired.
+    pub(super) fn end(&self) -> Option<u64> {
+        self.expires.or((!self.answers.is_empty()).then_some(u64::MAX))
+    }
+
+    /// Makes the session expire at the time `latest`, if it would keep answers for longer.
+    pub(super) fn shorten(&mut self, latest: u64) {
+        if self.outlives(latest) {
+            self.expires = Some(latest);
+        }
     }
 
     /// Whether the session would keep answers beyond the time `latest`.
-    pub(super) fn outlives(&self, latest: u64) -> bool {
+    fn outlives(&self, latest: u64) -> bool {
         !self.answers.is_empty() && self.expires.is_none_or(|expires| expires > latest)
     }
 
-    /// Drops the answers but keeps the last sequence number.
-    pub(super) fn expire(&mut self) {
-        self.answers = BTreeMap::new();
-        self.expires = None;
+    /// Drops the answers if the session's timeout has run out. The last sequence number is kept.
+    pub(super) fn expire_if_due(&mut self, now: u64) {
+        if self.expires.take_if(|expires| *expires <= now).is_some() {
+            self.answers = BTreeMap::new();
+        }
     }
 
     /// Returns the response for a duplicate request, or `None` if the request is new.
@@ -132,13 +140,13 @@ impl Session {
 
     /// Stores a response and drops those that the client no longer waits for. If a request is executed more
     /// than once, its first response is kept.
-    pub(super) fn cache_response(&mut self, request: &Request, response: Response, remembers_command: bool) {
+    pub(super) fn cache_response(&mut self, request: &Request, response: &Response, remembers_command: bool) {
         if request.sequence >= self.last_sequence {
             if !self.answers.contains_key(&request.sequence) {
                 self.last_command = remembers_command.then(|| request.command.fingerprint());
             }
             self.answers = self.answers.split_off(&request.first_outstanding);
-            self.answers.entry(request.sequence).or_insert(response);
+            self.answers.entry(request.sequence).or_insert_with(|| response.clone());
             self.last_sequence = request.sequence;
         }
     }

@@ -30,15 +30,6 @@ impl Value {
         }
     }
 
-    /// Whether this is an empty hash or set, whose key must be deleted.
-    pub(crate) fn is_empty_collection(&self) -> bool {
-        match self {
-            Value::String(_) => false,
-            Value::Hash(fields) => fields.is_empty(),
-            Value::Set(members) => members.is_empty(),
-        }
-    }
-
     /// The bytes of a STRING.
     pub fn string(&self) -> Option<&Bytes> {
         if let Value::String(bytes) = self { Some(bytes) } else { None }

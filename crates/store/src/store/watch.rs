@@ -53,7 +53,8 @@ impl Store {
         let missed = Some(oldest).filter(|oldest| *oldest > after);
         let mut report = Report { after, upto: missed.unwrap_or(after), missed, told: Vec::new() };
         let known = report.upto;
-        let later = (oldest + 1..).zip(self.changes.iter()).skip_while(|(revision, _)| *revision <= known);
+        let reported = known.min(self.revision) - oldest;
+        let later = (oldest + reported + 1..).zip(self.changes.iter_from(reported as usize));
         for (revision, change) in later {
             if report.told.len() >= limit {
                 break;

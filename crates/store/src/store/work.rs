@@ -1,4 +1,4 @@
-//! Counts the items of hashes and sets that a test's thread writes, or reads in a pass over a collection.
+//! Counts the items of shared maps that a test's thread writes, or reads in a pass over a map.
 //!
 //! Tests of other crates read the count too, so it exists in every build. No run depends on it.
 

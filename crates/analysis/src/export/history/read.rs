@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::values::{Object, as_string, to_store_value};
+use super::values::{Object, as_string};
 use super::values::{
     as_array, as_number, as_object, as_pair, field, number_field, parse_bytes, parse_operation,
     parse_outcome, parse_read_mode, parse_stored_key,
@@ -166,7 +166,7 @@ impl StepParser {
                 let parsed = as_object(parsed)?;
                 let value = field(parsed, "value")?;
                 let value =
-                    if value.is_null() { None } else { Some(to_store_value(&parse_stored_key(value)?.held)) };
+                    if value.is_null() { None } else { Some(parse_stored_key(value)?.held.to_value()) };
                 let (revision, key) =
                     (number_field(parsed, "revision")?, parse_bytes(field(parsed, "key")?)?);
                 WatchEvent::Change(store::KeyChange { revision, key, value })

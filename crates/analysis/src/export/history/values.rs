@@ -1,11 +1,9 @@
 //! Parses the parts of a step: operations, answers, values and bytes.
 
-use std::sync::Arc;
-
 use serde_json::{Map, Value};
 
 use super::write::read_mode_name;
-use crate::check::model::{StoredKey, StoredValue};
+use crate::check::model::StoredKey;
 use crate::script::line::Line;
 use crate::script::meanings::Meanings;
 use crate::script::parse::parse_line_in;
@@ -13,7 +11,7 @@ use crate::script::problem::Problem;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{Operation, Statement};
-use crate::store::{self, Bytes, Code, Error, Response, text};
+use crate::store::{Bytes, Code, Contents, Error, Response, text};
 
 pub type Object = Map<String, Value>;
 
@@ -87,16 +85,17 @@ fn parse_error(code: &Value, sentence: Option<&Value>) -> Result<Error, String> 
 pub(crate) fn parse_stored_key(value: &Value) -> Result<StoredKey, String> {
     let kept = as_object(value)?;
     let held = match (kept.get("string"), kept.get("hash"), kept.get("set")) {
-        (Some(text), None, None) => StoredValue::Text(parse_bytes(text)?),
+        (Some(text), None, None) => Contents::String(parse_bytes(text)?),
         (None, Some(pairs), None) => {
             let pair = |pair: &Value| {
                 as_pair(pair).and_then(|[field, value]| Ok((parse_bytes(field)?, parse_bytes(value)?)))
             };
-            StoredValue::Fields(Arc::new(as_array(pairs)?.iter().map(pair).collect::<Result<_, String>>()?))
+            Contents::Hash(as_array(pairs)?.iter().map(pair).collect::<Result<_, String>>()?)
         }
-        (None, None, Some(members)) => StoredValue::Members(Arc::new(
-            as_array(members)?.iter().map(parse_bytes).collect::<Result<_, _>>()?,
-        )),
+        (None, None, Some(members)) => {
+            let member = |member: &Value| Ok((parse_bytes(member)?, Bytes::new()));
+            Contents::Set(as_array(members)?.iter().map(member).collect::<Result<_, String>>()?)
+        }
         _ => {
             return Err(format!(
                 "{} is not a value: expected a \"string\", a \"hash\" or a \"set\"",
@@ -105,14 +104,6 @@ pub(crate) fn parse_stored_key(value: &Value) -> Result<StoredKey, String> {
         }
     };
     Ok(StoredKey { held, mortal: kept.get("ends") == Some(&Value::Bool(true)) })
-}
-
-pub(crate) fn to_store_value(held: &StoredValue) -> store::Value {
-    match held {
-        StoredValue::Text(text) => store::Value::String(text.clone()),
-        StoredValue::Fields(fields) => store::Value::Hash(fields.as_ref().clone()),
-        StoredValue::Members(members) => store::Value::Set(members.as_ref().clone()),
-    }
 }
 
 /// Parses a string or `{"hex":"ff00"}`.

@@ -4,11 +4,11 @@ use serde_json::{Map, Value, json};
 
 use super::{GUARDED_VERSION, MARK, VERSION};
 use crate::check::history::{Beginning, History, Moment, Step};
-use crate::check::model::{StoredKey, StoredValue};
+use crate::check::model::StoredKey;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::watch::WatchEvent;
-use crate::store::{self, Command, Response, WatchTarget};
+use crate::store::{self, Command, Contents, Response, WatchTarget};
 
 /// Formats the histories of several runs, one step per line.
 pub fn write<'a>(runs: impl IntoIterator<Item = (Option<&'a str>, &'a History)>) -> String {
@@ -68,8 +68,7 @@ fn step_to_json(moment: &Moment) -> Value {
         Step::Heard { watch: (client, watch), heard } => match &**heard {
             WatchEvent::Missed { upto } => json!({ "client": client, "watch": watch, "missed": upto }),
             WatchEvent::Change(reported) => {
-                let value =
-                    reported.value.as_ref().map(|value| stored_value_to_json(&StoredValue::of(value)));
+                let value = reported.value.as_ref().map(|value| stored_value_to_json(&Contents::of(value)));
                 let reported = json!({ "revision": reported.revision, "key": bytes_to_json(&reported.key), "value": value });
                 json!({ "client": client, "watch": watch, "hears": reported })
             }
@@ -116,14 +115,14 @@ fn stored_key_to_json(kept: &StoredKey) -> Value {
     value
 }
 
-fn stored_value_to_json(held: &StoredValue) -> Value {
+fn stored_value_to_json(held: &Contents) -> Value {
     let (name, value) = match held {
-        StoredValue::Text(text) => ("string", bytes_to_json(text)),
-        StoredValue::Fields(fields) => (
+        Contents::String(text) => ("string", bytes_to_json(text)),
+        Contents::Hash(fields) => (
             "hash",
             fields.iter().map(|(field, value)| json!([bytes_to_json(field), bytes_to_json(value)])).collect(),
         ),
-        StoredValue::Members(members) => ("set", members.iter().map(bytes_to_json).collect()),
+        Contents::Set(members) => ("set", members.names().map(bytes_to_json).collect()),
     };
     Value::Object(Map::from_iter([(name.to_owned(), value)]))
 }

@@ -23,7 +23,7 @@ const IGNORED_FIELDS: [&str; 9] = [
     "options",
     "rules",
     "next_write",
-    "record_sum",
+    "takes_digests",
     "next_request",
     "sent",
     "numbers",

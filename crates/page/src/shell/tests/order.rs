@@ -8,7 +8,7 @@ use super::commands::{paste, paused_cluster};
 use super::stage::enter;
 use super::*;
 use crate::check::linearize::Model as _;
-use crate::check::model::{ExpectedAnswer, KeyValue, Keys};
+use crate::check::model::{ExpectedAnswer, State, StoreModel};
 use crate::commands::queue;
 use crate::facts::{self, Reply};
 use crate::first_screen::stage::answers;
@@ -80,7 +80,7 @@ fn parse_command(line: &str) -> Command {
 
 /// Returns the answers of the reference model. It has no revisions, so a store of its own answers what depends on them.
 fn answer_in_turn(lines: &[String]) -> Vec<Option<ExpectedAnswer>> {
-    let (mut keys, mut store) = (Keys::new(), Store::new());
+    let (mut keys, mut store) = (State::default(), Store::new());
     let answer = |(line, index): (&String, u64)| {
         let command = parse_command(line);
         let request = Request::without_session(command.clone());
@@ -89,7 +89,7 @@ fn answer_in_turn(lines: &[String]) -> Vec<Option<ExpectedAnswer>> {
             Command::History { .. } | Command::Watch { .. } | Command::Unwatch => {
                 ExpectedAnswer::from_response(&response)
             }
-            _ => Some(KeyValue::step(&mut keys, &command)),
+            _ => Some(StoreModel::step(&mut keys, &command)),
         }
     };
     lines.iter().zip(1..).map(answer).collect()
@@ -183,18 +183,18 @@ fn check_answers_after_faults(model: &mut Model, lines: &[String]) {
     let mut calls = Vec::from_iter(clients.flat_map(|client| client.closed.iter()));
     calls.sort_by_key(|call| call.invoked_in);
     assert_eq!(calls.len(), lines.len());
-    let mut keys = Keys::new();
+    let mut keys = State::default();
     for (call, line) in calls.into_iter().zip(lines) {
         let command = parse_command(line);
         assert_eq!(call.operation.command, command);
         if let Reply::Answered(response, _) = Reply::of(call) {
             assert_eq!(
                 ExpectedAnswer::from_response(response),
-                Some(KeyValue::step(&mut keys, &command)),
+                Some(StoreModel::step(&mut keys, &command)),
                 "{line}"
             );
         } else if matches!(call.fate, Some(Fate::Happened(_))) {
-            KeyValue::step(&mut keys, &command);
+            StoreModel::step(&mut keys, &command);
         }
     }
 }

@@ -202,7 +202,6 @@ fn stores_are_compared_at_every_index_of_a_long_run() {
     for (id, line) in [(1, "SET x 2"), (2, "SET x 2"), (3, "SET x 3")] {
         let host = fixture.checked.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
         host.store.serve(&request(line), Guarantee::AtLeastOnce);
-        host.enable_digests();
     }
     run(&mut fixture, Statement::Pause(s(3)));
     run(&mut fixture, ask("SET y 2"));

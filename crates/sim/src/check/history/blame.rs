@@ -5,7 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::{BUDGET, CallEvent, History, NOBODY, Step, carry_out, is_ordered};
+use super::lines::{BUDGET, LineId};
+use super::{CallEvent, History, NOBODY, Step, carry_out, is_ordered};
 use crate::check::finding::Finding;
 use crate::check::linearize::{CallId, Line};
 use crate::check::model::{self, State, StoreModel};
@@ -29,7 +30,7 @@ struct RecentCalls {
 }
 
 /// Describes why the calls on one group of keys aren't linearizable.
-pub(super) fn describe(history: &History, line: usize) -> Finding {
+pub(super) fn describe(history: &History, line: LineId) -> Finding {
     let recent = RecentCalls::of(history, line);
     let blamed = smallest(&recent.calls, MAX_SEARCH_STEPS);
     let some: Vec<String> =
@@ -40,8 +41,8 @@ pub(super) fn describe(history: &History, line: usize) -> Finding {
 }
 
 impl RecentCalls {
-    fn of(history: &History, line: usize) -> RecentCalls {
-        let here = |key: &Bytes| history.line_of.get(key) == Some(&line);
+    fn of(history: &History, line: LineId) -> RecentCalls {
+        let here = |key: &Bytes| history.lines.has_key(line, key);
         let mut commands = BTreeMap::new();
         let mut moments = Vec::new();
         let mut copied = BTreeSet::new();
@@ -68,9 +69,7 @@ impl RecentCalls {
                 _ => {}
             }
         }
-        let given = history.initial_keys.iter().filter(|(key, _)| here(key));
-        let given: State = given.map(|(key, kept)| (key.clone(), kept.clone())).collect();
-        let (begin, state, open) = find_known_state(&moments, given);
+        let (begin, state, open) = find_known_state(&moments, history.lines.initial_state(line));
         let mut recent = RecentCalls { ids: Vec::new(), calls: Calls { state, calls: Vec::new() }, commands };
         for (index, (call, what)) in moments.iter().enumerate() {
             if let CallEvent::Begins(command) = what

@@ -4,29 +4,32 @@
 //! in order, even across servers. It may skip compacted changes only if it is told so. `HISTORY` and the start of a
 //! `WATCH` must reflect some state between call and answer; for local reads, any earlier state too.
 
-use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
+
+use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
 use super::is_promised;
 use crate::check::changes::Change;
 use crate::check::linearize::{CallId, Model, Verdict};
-use crate::check::model::{ExpectedAnswer, KeyValue, Keys, StoredKey, StoredValue};
+use crate::check::model::{ExpectedAnswer, State, StoreModel, StoredKey};
 use crate::check::sparse_table::SparseTable;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::Operation;
 use crate::sim::watch::WatchEvent;
-use crate::store::{Bytes, Code, Command, Response, WatchTarget, text};
+use crate::store::{Bytes, Code, Command, Contents, Response, WatchTarget, text};
 
 /// All revisions, and the position of each watch in them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RevisionLog {
     changes: SparseTable<Arc<Change>>,
+    /// An index of `changes`: each key, with each revision that changed it.
+    by_key: RedBlackTreeSetSync<(Bytes, u64)>,
     revision: u64,
     oldest_revision: u64,
     reads: Vec<OpenRead>,
-    watches: Arc<BTreeMap<CallId, Watch>>,
+    watches: RedBlackTreeMapSync<CallId, Watch>,
     /// Whether the revisions are unknown, which turns these checks off.
     pub is_disabled: bool,
     is_violated: bool,
@@ -50,7 +53,7 @@ struct Watch {
 }
 
 /// A revision, a key that it changed, and the new value (`None` if the key was deleted).
-type KeyVersion<'a> = (u64, &'a Bytes, Option<&'a StoredValue>);
+type KeyVersion<'a> = (u64, &'a Bytes, Option<&'a Contents>);
 
 impl RevisionLog {
     pub fn verdict(&self) -> Verdict {
@@ -63,6 +66,9 @@ impl RevisionLog {
 
     pub fn changed(&mut self, change: Arc<Change>) {
         (self.revision, self.oldest_revision) = (change.revision, change.oldest);
+        for (key, _) in &change.keys {
+            self.by_key.insert_mut((key.clone(), self.revision));
+        }
         if !change.keys.is_empty() {
             *self.changes.slot(self.revision) = Some(change);
         }
@@ -87,7 +93,7 @@ impl RevisionLog {
     ) -> Option<String> {
         let Some(known) = self.watches.get(&watch) else {
             let new = Watch { watched: watched.clone(), last_delivered: (after, None) };
-            Arc::make_mut(&mut self.watches).insert(watch, new);
+            self.watches.insert_mut(watch, new);
             return None;
         };
         let skipped = self.next_undelivered(known).filter(|(revision, ..)| *revision <= after);
@@ -111,7 +117,7 @@ impl RevisionLog {
                 ((*upto > oldest).then_some(why), (*upto, None))
             }
             WatchEvent::Change(reported) => {
-                let held = reported.value.as_ref().map(StoredValue::of);
+                let held = reported.value.as_ref().map(Contents::of);
                 let one = (reported.revision, &reported.key, held.as_ref());
                 let expected = self.next_undelivered(known);
                 let why = (expected != Some(one)).then(|| {
@@ -130,7 +136,7 @@ impl RevisionLog {
     }
 
     fn set_last_reported(&mut self, watch: CallId, reported: (u64, Option<Bytes>)) {
-        if let Some(known) = Arc::make_mut(&mut self.watches).get_mut(&watch) {
+        if let Some(known) = self.watches.get_mut(&watch) {
             known.last_delivered = reported;
         }
     }
@@ -204,7 +210,7 @@ impl RevisionLog {
                         self.is_possible_history(key, latest, read.min_oldest_revision, response)
                     }
                     command => {
-                        let reported = KeyValue::step(&mut self.keys_at(*latest.end(), command), command);
+                        let reported = StoreModel::step(&mut self.keys_at(*latest.end(), command), command);
                         ExpectedAnswer::from_response(response).is_none_or(|actual| actual == reported)
                     }
                 }
@@ -213,17 +219,25 @@ impl RevisionLog {
     }
 
     /// Returns what the keys of a command held at a revision.
-    fn keys_at(&self, revision: u64, command: &Command) -> Keys {
-        let (all, named) = (command.reads_all_keys(), command.keys());
-        let mut keys = Keys::new();
-        let until = self.changes.iter().take_while(|(number, _)| *number <= revision);
-        for (key, kept) in until.flat_map(|(_, change)| change.keys.iter()) {
-            match kept {
-                Some(kept) if all || named.contains(&key) => drop(keys.insert(key.clone(), kept.clone())),
-                _ => drop(keys.remove(key)),
+    fn keys_at(&self, revision: u64, command: &Command) -> State {
+        let mut keys = State::default();
+        for key in command.keys() {
+            keys.set(key, self.versions(key, revision).next_back().and_then(|(_, kept)| kept.cloned()));
+        }
+        if command.reads_all_keys() {
+            let until = self.changes.iter().take_while(|(number, _)| *number <= revision);
+            for (key, kept) in until.flat_map(|(_, change)| change.keys.iter()) {
+                keys.set(key, kept.clone());
             }
         }
         keys
+    }
+
+    /// Returns the revisions up to `last` that changed a key, each with what the key then held.
+    fn versions(&self, key: &Bytes, last: u64) -> impl DoubleEndedIterator<Item = (u64, Option<&StoredKey>)> {
+        self.by_key.range((key.clone(), 0)..=(key.clone(), last)).filter_map(|(key, revision)| {
+            Some((*revision, self.changes.get(*revision)?.of_key(key)?.as_ref()))
+        })
     }
 
     /// Whether `response` is a valid answer to `HISTORY` at some revision in `latest`. The store may have been
@@ -236,12 +250,15 @@ impl RevisionLog {
         response: &Response,
     ) -> bool {
         let Response::Each(reported) = response else { return false };
-        let versions: Vec<(u64, Option<&StoredKey>)> = self
-            .changes
-            .iter()
-            .filter_map(|(revision, change)| Some((revision, change.of_key(key)?.as_ref())))
-            .take_while(|(revision, _)| revision <= latest.end())
-            .collect();
+        // Of the versions that were compacted before the call, only the last can be in the answer.
+        let mut versions = Vec::new();
+        for (revision, kept) in self.versions(key, *latest.end()).rev() {
+            versions.push((revision, kept));
+            if revision <= oldest.min(*latest.start()) {
+                break;
+            }
+        }
+        versions.reverse();
         let at_most = |revision: u64| versions.partition_point(|(made, _)| *made <= revision);
         let ends = at_most(*latest.start())..=at_most(*latest.end());
         let begins = at_most(oldest)..=at_most(self.oldest_revision);
@@ -260,11 +277,9 @@ impl RevisionLog {
 fn history_value(kept: Option<&StoredKey>) -> Response {
     match kept.map(|kept| &kept.held) {
         None => Response::Nil,
-        Some(StoredValue::Text(text)) => Response::Value(text.clone()),
-        Some(StoredValue::Fields(fields)) => {
-            Response::List(fields.iter().flat_map(|(field, value)| [field.clone(), value.clone()]).collect())
-        }
-        Some(StoredValue::Members(members)) => Response::List(members.iter().cloned().collect()),
+        Some(Contents::String(text)) => Response::Value(text.clone()),
+        Some(Contents::Hash(fields)) => Response::List(fields.names_and_values().cloned().collect()),
+        Some(Contents::Set(members)) => Response::List(members.names().cloned().collect()),
     }
 }
 
@@ -279,11 +294,11 @@ fn describe_change((revision, key, held): KeyVersion) -> String {
         |words: Vec<&Bytes>| words.into_iter().map(|word| text::name(word)).collect::<Vec<_>>().join(",");
     let change = match held {
         None => format!("-{key}"),
-        Some(StoredValue::Text(text)) => format!("{key}={}", text::name(text)),
-        Some(StoredValue::Fields(fields)) => {
-            format!("{key}.{}", list(fields.iter().flat_map(|(f, v)| [f, v]).collect()))
+        Some(Contents::String(text)) => format!("{key}={}", text::name(text)),
+        Some(Contents::Hash(fields)) => {
+            format!("{key}.{}", list(fields.names_and_values().collect()))
         }
-        Some(StoredValue::Members(members)) => format!("{key}/{}", list(members.iter().collect())),
+        Some(Contents::Set(members)) => format!("{key}/{}", list(members.names().collect())),
     };
     format!("{change} of revision {revision}")
 }

@@ -1,6 +1,7 @@
 use super::tests::command;
 use super::*;
 use crate::check::changes::Changes;
+use crate::store::Bytes;
 use crate::store::{Code, Error, KeyChange, Value};
 
 /// Returns a history with these commands applied and revisions kept from `oldest` on.

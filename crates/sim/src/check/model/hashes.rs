@@ -1,12 +1,12 @@
 //! The model's hash commands. An empty hash doesn't exist.
 
-use super::{ExpectedAnswer, State, store_value, value_of};
+use super::{ExpectedAnswer, State, store_value};
 use crate::store::{Bytes, Code, Command, Contents, Items};
 
 /// Runs a hash command, or returns `None` for any other.
 pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer> {
     Some(match command {
-        Command::HGet { key, field } => match value_of(keys, key) {
+        Command::HGet { key, field } => match keys.value(key) {
             None => ExpectedAnswer::Found(None),
             Some(Contents::Hash(fields)) => ExpectedAnswer::Found(fields.get(field).cloned()),
             Some(_) => ExpectedAnswer::Refused(Code::WrongType),
@@ -21,11 +21,9 @@ pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer
                 held.remove(field);
             }
         }),
-        Command::HGetAll { key } => read_hash(keys, key, |fields| {
-            ExpectedAnswer::All(
-                fields.iter().flat_map(|(field, value)| [field.clone(), value.clone()]).collect(),
-            )
-        }),
+        Command::HGetAll { key } => {
+            read_hash(keys, key, |fields| ExpectedAnswer::All(fields.names_and_values().cloned().collect()))
+        }
         Command::HKeys { key } => {
             read_hash(keys, key, |fields| ExpectedAnswer::All(fields.names().cloned().collect()))
         }
@@ -36,7 +34,7 @@ pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer
 
 /// Reads a hash. A missing key counts as empty.
 fn read_hash(keys: &State, key: &Bytes, look: impl FnOnce(&Items) -> ExpectedAnswer) -> ExpectedAnswer {
-    match value_of(keys, key) {
+    match keys.value(key) {
         None => look(&Items::default()),
         Some(Contents::Hash(fields)) => look(fields),
         Some(_) => ExpectedAnswer::Refused(Code::WrongType),
@@ -45,7 +43,7 @@ fn read_hash(keys: &State, key: &Bytes, look: impl FnOnce(&Items) -> ExpectedAns
 
 /// Modifies a hash and returns the number of fields added or removed.
 fn modify_hash(keys: &mut State, key: &Bytes, work: impl FnOnce(&mut Items)) -> ExpectedAnswer {
-    let mut fields = match value_of(keys, key) {
+    let mut fields = match keys.value(key) {
         None => Items::default(),
         Some(Contents::Hash(fields)) => fields.clone(),
         Some(_) => return ExpectedAnswer::Refused(Code::WrongType),

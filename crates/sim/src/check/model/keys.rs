@@ -1,8 +1,6 @@
 //! The model's commands for keys of any type, and `MULTI`.
 
-use std::sync::Arc;
-
-use super::{ExpectedAnswer, State, StoreModel, value_of};
+use super::{ExpectedAnswer, State, StoreModel};
 use crate::check::linearize::Model;
 use crate::store::{Code, Command, Contents};
 
@@ -10,40 +8,26 @@ use crate::store::{Code, Command, Contents};
 pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer> {
     Some(match command {
         Command::Del { keys: gone } => {
-            let before = keys.len();
-            keys.retain(|key, _| !gone.contains(key));
-            ExpectedAnswer::Many((before - keys.len()) as i64)
+            ExpectedAnswer::Many(gone.iter().filter(|key| keys.remove(key)).count() as i64)
         }
-        Command::Expire { key, .. } => match keys.get_mut(key) {
-            None => ExpectedAnswer::Many(0),
-            Some(kept) => {
-                Arc::make_mut(kept).mortal = true;
-                ExpectedAnswer::Many(1)
-            }
-        },
-        Command::Persist { key } => match keys.get_mut(key) {
-            Some(kept) if kept.mortal => {
-                Arc::make_mut(kept).mortal = false;
-                ExpectedAnswer::Many(1)
-            }
-            _ => ExpectedAnswer::Many(0),
-        },
-        Command::Ttl { key } => match keys.get(key) {
-            None => ExpectedAnswer::Found(None),
-            Some(kept) => ExpectedAnswer::Ends(kept.mortal),
-        },
+        Command::Expire { key, .. } if keys.contains(key) => {
+            keys.set_mortal(key, true);
+            ExpectedAnswer::Many(1)
+        }
+        Command::Expire { .. } => ExpectedAnswer::Many(0),
+        Command::Persist { key } => ExpectedAnswer::Many(keys.set_mortal(key, false).into()),
+        Command::Ttl { key } if keys.contains(key) => ExpectedAnswer::Ends(keys.is_mortal(key)),
+        Command::Ttl { .. } => ExpectedAnswer::Found(None),
         Command::Exists { keys: named } => {
-            ExpectedAnswer::Many(named.iter().filter(|key| keys.contains_key(*key)).count() as i64)
+            ExpectedAnswer::Many(named.iter().filter(|key| keys.contains(key)).count() as i64)
         }
-        Command::Type { key } => match value_of(keys, key) {
+        Command::Type { key } => match keys.value(key) {
             None => ExpectedAnswer::All(Vec::new()),
             Some(Contents::String(_)) => ExpectedAnswer::Found(Some(b"string".to_vec())),
             Some(Contents::Hash(_)) => ExpectedAnswer::Found(Some(b"hash".to_vec())),
             Some(Contents::Set(_)) => ExpectedAnswer::Found(Some(b"set".to_vec())),
         },
-        Command::Keys { prefix } => {
-            ExpectedAnswer::All(keys.keys().filter(|key| key.starts_with(prefix)).cloned().collect())
-        }
+        Command::Keys { prefix } => ExpectedAnswer::All(keys.keys(prefix).cloned().collect()),
         Command::Multi { commands, is_guarded } => run_atomically(keys, commands, *is_guarded),
         _ => return None,
     })

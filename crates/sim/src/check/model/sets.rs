@@ -1,12 +1,12 @@
 //! The model's set commands. An empty set doesn't exist.
 
-use super::{ExpectedAnswer, State, store_value, value_of};
+use super::{ExpectedAnswer, State, store_value};
 use crate::store::{Bytes, Code, Command, Contents, Items};
 
 /// Runs a set command, or returns `None` for any other.
 pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer> {
     Some(match command {
-        Command::SHas { key, member } => match value_of(keys, key) {
+        Command::SHas { key, member } => match keys.value(key) {
             None => ExpectedAnswer::Is(false),
             Some(Contents::Set(members)) => ExpectedAnswer::Is(members.get(member).is_some()),
             Some(_) => ExpectedAnswer::Refused(Code::WrongType),
@@ -31,7 +31,7 @@ pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer
 
 /// Reads a set. A missing key counts as empty.
 fn read_set(keys: &State, key: &Bytes, look: impl FnOnce(&Items) -> ExpectedAnswer) -> ExpectedAnswer {
-    match value_of(keys, key) {
+    match keys.value(key) {
         None => look(&Items::default()),
         Some(Contents::Set(members)) => look(members),
         Some(_) => ExpectedAnswer::Refused(Code::WrongType),
@@ -40,7 +40,7 @@ fn read_set(keys: &State, key: &Bytes, look: impl FnOnce(&Items) -> ExpectedAnsw
 
 /// Modifies a set and returns the number of members added or removed.
 fn modify_set(keys: &mut State, key: &Bytes, work: impl FnOnce(&mut Items)) -> ExpectedAnswer {
-    let mut members = match value_of(keys, key) {
+    let mut members = match keys.value(key) {
         None => Items::default(),
         Some(Contents::Set(members)) => members.clone(),
         Some(_) => return ExpectedAnswer::Refused(Code::WrongType),

@@ -1,6 +1,6 @@
 //! The model's string commands.
 
-use super::{ExpectedAnswer, ModelKey, State, store_value, value_of};
+use super::{ExpectedAnswer, State, StoredKey, store_value};
 use crate::store::{Bytes, Code, Command, Comparison, Contents, Lifetime};
 
 /// The maximum length of a value, in bytes.
@@ -9,29 +9,23 @@ const MAX_VALUE_BYTES: usize = 4096;
 /// Runs a string command, or returns `None` for any other.
 pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer> {
     Some(match command {
-        Command::Get { key } => match value_of(keys, key) {
+        Command::Get { key } => match keys.value(key) {
             None => ExpectedAnswer::Found(None),
             Some(Contents::String(text)) => ExpectedAnswer::Found(Some(text.clone())),
             Some(_) => ExpectedAnswer::Refused(Code::WrongType),
         },
-        Command::SetIf { key, exists: true, .. } if value_of(keys, key).is_none() => {
+        Command::SetIf { key, exists: true, .. } if keys.value(key).is_none() => ExpectedAnswer::Found(None),
+        Command::SetIf { key, exists: false, .. } if matches!(keys.value(key), Some(Contents::String(_))) => {
             ExpectedAnswer::Found(None)
         }
-        Command::SetIf { key, exists: false, .. }
-            if matches!(value_of(keys, key), Some(Contents::String(_))) =>
-        {
-            ExpectedAnswer::Found(None)
-        }
-        Command::Set { key, value, ttl } | Command::SetIf { key, value, ttl, .. } => {
-            match value_of(keys, key) {
-                None | Some(Contents::String(_)) => {
-                    let kept = ModelKey { held: Contents::String(value.clone()), mortal: ttl.is_some() };
-                    keys.insert(key.clone(), kept.into());
-                    ExpectedAnswer::Done
-                }
-                Some(_) => ExpectedAnswer::Refused(Code::WrongType),
+        Command::Set { key, value, ttl } | Command::SetIf { key, value, ttl, .. } => match keys.value(key) {
+            None | Some(Contents::String(_)) => {
+                let kept = StoredKey { held: Contents::String(value.clone()), mortal: ttl.is_some() };
+                keys.set(key, Some(kept));
+                ExpectedAnswer::Done
             }
-        }
+            Some(_) => ExpectedAnswer::Refused(Code::WrongType),
+        },
         Command::SetIfValue { key, value, lifetime, comparison } => {
             let answer = modify_string(keys, key, |text| {
                 if !fits(text.as_ref(), comparison) {
@@ -41,11 +35,11 @@ pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer
                 Ok(ExpectedAnswer::Done)
             });
             if answer == ExpectedAnswer::Done && *lifetime != Lifetime::Kept {
-                let kept = ModelKey {
+                let kept = StoredKey {
                     held: Contents::String(value.clone()),
                     mortal: *lifetime != Lifetime::Unlimited,
                 };
-                keys.insert(key.clone(), kept.into());
+                keys.set(key, Some(kept));
             }
             answer
         }
@@ -100,7 +94,7 @@ fn modify_string(
     key: &Bytes,
     work: impl FnOnce(&mut Option<Bytes>) -> Result<ExpectedAnswer, Code>,
 ) -> ExpectedAnswer {
-    let mut text = match value_of(keys, key) {
+    let mut text = match keys.value(key) {
         None => None,
         Some(Contents::String(text)) => Some(text.clone()),
         Some(_) => return ExpectedAnswer::Refused(Code::WrongType),

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use crate::raft::{Micros, ServerId, Time};
-use crate::sim::client::Deadline;
 use crate::sim::cluster::{Cluster, Due};
 use crate::sim::packet::{MessageId, Packet};
 
@@ -16,7 +15,7 @@ impl Cluster {
             self.shorten_writes(id);
         }
         let latest = self.now + self.settings.client_timeout;
-        self.client_deadlines().for_each(|deadline| deadline.at = deadline.at.min(latest));
+        self.clients.change_deadlines(&|deadline| deadline.at = deadline.at.min(latest));
         self.shorten_travel_times();
     }
 
@@ -28,7 +27,7 @@ impl Cluster {
         }
         let (now, since) = (self.now, self.current.id);
         let at = now + self.settings.client_timeout;
-        self.client_deadlines().for_each(|deadline| (deadline.at, deadline.since) = (at, since));
+        self.clients.change_deadlines(&|deadline| (deadline.at, deadline.since) = (at, since));
         self.loads.values_mut().for_each(|load| load.restart(now, since));
     }
 
@@ -67,13 +66,5 @@ impl Cluster {
         if !flight.held {
             self.queue.insert((at, flight.queue_order), Due::Arrival(id));
         }
-    }
-
-    /// Returns the deadlines of all clients and their watches.
-    fn client_deadlines(&mut self) -> impl Iterator<Item = &mut Deadline> {
-        self.clients.values_mut().flat_map(|client| {
-            let watches = client.watches.iter_mut().map(|watch| &mut watch.deadline);
-            client.deadline.iter_mut().chain(watches)
-        })
     }
 }
