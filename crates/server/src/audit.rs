@@ -51,8 +51,7 @@ fn check(shared: &Shared, status: &Status, earlier: Option<Collector>) -> Option
 }
 
 fn advance(shared: &Shared, status: &Status, mut replay: Collector) -> Option<Collector> {
-    replay.read_more(&shared.client, status).ok()?;
-    match replay.merger.advance(Micros(0)) {
+    match replay.merge_more(&shared.client, status, Micros(0)).ok()?.merged {
         Ok(()) => Some(replay),
         Err(MergeError::Full | MergeError::LateRecord | MergeError::MissingJournal) => None,
         Err(MergeError::Differs(why)) => {

@@ -1,6 +1,7 @@
 //! Reads the journals of all servers and feeds them to a [`Merger`].
 //!
 //! A journal on this machine is read from its files, so it is there even if its server is down. Others come by HTTP.
+//! A segment may be several times as large as the data, so it is read and merged in parts.
 
 use std::collections::BTreeMap;
 
@@ -11,8 +12,13 @@ use super::journal_files::{Growth, JournalFolder, Listing};
 use super::status::Status;
 use crate::live::frame::Contact;
 use crate::live::journal::{Segment, decode_records};
-use crate::live::merge::{Liveness, Merger};
-use crate::raft::{ServerId, Time};
+use crate::live::merge::{Liveness, MergeError, Merger};
+use crate::raft::{Micros, ServerId, Time};
+
+/// The size of a part of a segment. Its last block may exceed that.
+const PART_BYTES: usize = 512 << 10;
+/// How far the merger stays behind the parts that were read, so that it knows how long most messages took.
+const PART_MARGIN: Micros = Micros::millis(300);
 
 /// Why the journals can't be read now.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,12 +61,14 @@ struct Reader {
     contact: Contact,
     epoch: Time,
     offset: u64,
+    /// Whether the latest read may have stopped before the end of the segment.
+    has_more: bool,
     growth: Option<Growth>,
 }
 
 impl Reader {
     fn new(id: ServerId, contact: &Contact) -> Reader {
-        Reader { id, contact: contact.clone(), epoch: Time(0), offset: 0, growth: None }
+        Reader { id, contact: contact.clone(), epoch: Time(0), offset: 0, has_more: false, growth: None }
     }
 
     fn local(&self) -> Option<JournalFolder> {
@@ -77,20 +85,21 @@ impl Reader {
         }
     }
 
-    /// Reads a segment from an offset, and remembers how far `decode` got.
+    /// Reads `enough` bytes of a segment from an offset, and remembers how far `decode` got.
     fn read<T>(
         &mut self,
         client: &Client,
         epoch: Time,
         offset: u64,
+        enough: usize,
         decode: fn(&mut &[u8]) -> T,
     ) -> Result<T, CollectError> {
         let bytes = match self.local() {
-            Some(folder) => folder.read(epoch, offset).map_err(|_| CollectError::Rotating),
+            Some(folder) => folder.read(epoch, offset, enough).map_err(|_| CollectError::Rotating),
             None => {
                 let bytes = client.get(
                     &self.contact.address,
-                    &format!("/journal/{}/{offset}?disk={}", epoch.0, self.contact.disk_id),
+                    &format!("/journal/{}/{offset}?disk={}&enough={enough}", epoch.0, self.contact.disk_id),
                     SHORT_TIMEOUT * 10,
                 );
                 bytes.map_err(|error| match error.0 {
@@ -101,11 +110,13 @@ impl Reader {
         }?;
         let mut rest = &bytes[..];
         let decoded = decode(&mut rest);
-        (self.epoch, self.offset) = (epoch, offset + (bytes.len() - rest.len()) as u64);
+        let decoded_bytes = bytes.len() - rest.len();
+        (self.epoch, self.offset) = (epoch, offset + decoded_bytes as u64);
+        self.has_more = decoded_bytes >= enough;
         Ok(decoded)
     }
 
-    /// Reads the first segment from an epoch on, or else the last one.
+    /// Reads the first part of the first segment from an epoch on, or else the whole last segment.
     fn open(
         &mut self,
         client: &Client,
@@ -113,7 +124,9 @@ impl Reader {
         from: Time,
     ) -> Result<(Segment, Liveness), CollectError> {
         let epoch = listing.epochs.iter().find(|epoch| **epoch >= from).or(listing.epochs.last());
-        let segment = self.read(client, *epoch.ok_or(CollectError::Rotating)?, 0, Segment::decode)?;
+        let epoch = *epoch.ok_or(CollectError::Rotating)?;
+        let enough = if epoch >= from { PART_BYTES } else { usize::MAX };
+        let segment = self.read(client, epoch, 0, enough, Segment::decode)?;
         let segment = segment
             .map_err(|why| CollectError::Unusable(format!("{}'s journal is damaged, {why}", self.id)))?;
         Ok((segment, self.liveness(listing)))
@@ -125,8 +138,15 @@ impl Reader {
 
     /// Returns what the server does after the part that was read.
     fn liveness(&self, listing: &Listing) -> Liveness {
-        if self.next_epoch(listing).is_some() { Liveness::Running } else { listing.liveness }
+        if self.has_more || self.next_epoch(listing).is_some() { Liveness::Running } else { listing.liveness }
     }
+}
+
+/// How far [`Collector::merge_more`] got.
+pub struct Progress {
+    /// Whether any server had a next segment.
+    pub has_rotated: bool,
+    pub merged: Result<(), MergeError>,
 }
 
 /// A merger and the readers that feed it.
@@ -154,8 +174,13 @@ impl Collector {
         if journals.iter().any(|(_, listing)| listing.liveness == Liveness::Running && is_behind(listing)) {
             return Err(CollectError::Rotating);
         }
-        let segments = journals.iter_mut().map(|(reader, listing)| reader.open(client, listing, epoch));
-        let segments: Vec<_> = segments.collect::<Result<_, _>>()?;
+        let (mut segments, mut first_store) = (Vec::new(), None);
+        for (reader, listing) in &mut journals {
+            let (mut segment, liveness) = reader.open(client, listing, epoch)?;
+            segment.checkpoint.state.share_records(&mut first_store);
+            segments.push((segment, liveness));
+        }
+        drop(first_store);
         if segments.iter().all(|(segment, _)| segment.checkpoint.is_yet_to_join()) {
             return Err(CollectError::MissingJournal);
         }
@@ -171,8 +196,27 @@ impl Collector {
         self.epoch
     }
 
-    /// Reads new records, advancing at most one segment per server. Returns whether any server had a next segment.
-    pub fn read_more(&mut self, client: &Client, status: &Status) -> Result<bool, CollectError> {
+    /// Reads and merges new records, until `margin` before the end of each journal or of one of its next segments.
+    pub fn merge_more(
+        &mut self,
+        client: &Client,
+        status: &Status,
+        margin: Micros,
+    ) -> Result<Progress, CollectError> {
+        let mut has_rotated = false;
+        loop {
+            has_rotated |= self.read_parts(client, status)?;
+            let has_more =
+                status.contacts.keys().any(|id| self.readers.get(id).is_some_and(|it| it.has_more));
+            let merged = self.merger.advance(if has_more { PART_MARGIN } else { margin });
+            if !has_more || merged.is_err() {
+                return Ok(Progress { has_rotated, merged });
+            }
+        }
+    }
+
+    /// Reads the next part of each journal. Returns whether any server had a next segment.
+    fn read_parts(&mut self, client: &Client, status: &Status) -> Result<bool, CollectError> {
         let mut has_rotated = false;
         for (id, contact) in &status.contacts {
             let Some(reader) = self.readers.get_mut(id) else {
@@ -184,9 +228,9 @@ impl Collector {
             }
             reader.contact = contact.clone();
             let listing = reader.list(client, status)?.ok_or(CollectError::Rotating)?;
-            let records = reader.read(client, reader.epoch, reader.offset, decode_records)?;
+            let records = reader.read(client, reader.epoch, reader.offset, PART_BYTES, decode_records)?;
             self.merger.extend(*id, records, reader.liveness(&listing));
-            if let Some(next) = reader.next_epoch(&listing) {
+            if let Some(next) = reader.next_epoch(&listing).filter(|_| !reader.has_more) {
                 let (segment, liveness) = reader.open(client, &listing, next)?;
                 self.merger.extend(*id, segment.records, liveness);
                 has_rotated = true;

@@ -3,7 +3,7 @@
 //! Journals aren't synced. They survive the end of a process; a power cut may cost their end, but never any data.
 
 use std::fs::{self, File};
-use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::io::{self, BufReader, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::private;
 use super::storage::{Folder, write_failed};
+use crate::live::codec;
 use crate::live::frame::Contact;
 use crate::live::journal::MIN_PAUSE;
 use crate::live::merge::Liveness;
@@ -117,11 +118,19 @@ impl JournalFolder {
         }
     }
 
-    /// Reads a segment from an offset to its present end.
-    pub fn read(&self, epoch: Time, offset: u64) -> io::Result<Vec<u8>> {
-        let (mut file, mut bytes) = (File::open(self.file(epoch))?, Vec::new());
+    /// Reads a segment from an offset to its present end. It stops after the block with which it has `enough` bytes.
+    pub fn read(&self, epoch: Time, offset: u64, enough: usize) -> io::Result<Vec<u8>> {
+        let (mut file, mut bytes) = (BufReader::new(File::open(self.file(epoch))?), Vec::new());
         file.seek(SeekFrom::Start(offset))?;
-        file.read_to_end(&mut bytes)?;
+        while bytes.len() < enough {
+            let start = bytes.len();
+            file.by_ref().take(codec::HEAD_BYTES as u64).read_to_end(&mut bytes)?;
+            let Some(size) = codec::block_size(&bytes[start..]) else { break };
+            file.by_ref().take((size - codec::HEAD_BYTES) as u64).read_to_end(&mut bytes)?;
+            if bytes.len() - start < size {
+                break;
+            }
+        }
         Ok(bytes)
     }
 
@@ -214,6 +223,20 @@ mod tests {
             writer.append(Time(epoch), b"records").unwrap();
         }
         assert_eq!(journal.epochs(), [Time(4), Time(5), Time(6)]);
-        assert_eq!(journal.read(Time(5), 10 << 20).unwrap(), b"records");
+        assert_eq!(journal.read(Time(5), 10 << 20, usize::MAX).unwrap(), b"records");
+    }
+
+    #[test]
+    fn a_segment_is_read_in_whole_blocks_until_there_is_enough() {
+        let folder = tempfile::tempdir().unwrap();
+        let journal = JournalFolder(folder.path().into());
+        let block = codec::encode(&"some records");
+        let segment = [&block.repeat(3)[..], &block[..20]].concat();
+        JournalWriter::new(journal.clone()).append(Time(1), &segment).unwrap();
+        let read =
+            |blocks: usize, enough| journal.read(Time(1), (blocks * block.len()) as u64, enough).unwrap();
+        assert_eq!([read(0, 1), read(1, block.len())], [&block[..]; 2]);
+        assert_eq!(read(1, block.len() + 1), block.repeat(2));
+        assert_eq!(read(0, usize::MAX), segment);
     }
 }

@@ -185,12 +185,20 @@ async fn list_journal(
         .map(|()| Json(Listing { epochs: shared.journal.epochs(), liveness: Liveness::Running }))
 }
 
+/// How many bytes of a journal are enough for one answer. A server of an earlier release ignores that, or doesn't say.
+#[derive(Deserialize)]
+struct JournalPart {
+    enough: Option<usize>,
+}
+
 async fn read_journal(
     State(shared): Server,
     Path((epoch, offset)): Path<(u64, u64)>,
     Query(owner): Query<JournalOwner>,
+    Query(JournalPart { enough }): Query<JournalPart>,
 ) -> Result<Vec<u8>, HttpError> {
     owner.check(&shared)?;
     let gone = |error: std::io::Error| HttpError(StatusCode::NOT_FOUND, error.to_string());
-    blocking(move || shared.journal.read(Time(epoch), offset).map_err(gone)).await
+    blocking(move || shared.journal.read(Time(epoch), offset, enough.unwrap_or(usize::MAX)).map_err(gone))
+        .await
 }

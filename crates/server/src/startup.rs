@@ -282,7 +282,7 @@ fn own_journal(storage: &Storage, folder: &Folder) -> JournalFolder {
 }
 
 fn last_segment(journal: &JournalFolder) -> Option<Segment> {
-    Segment::decode(&mut &journal.read(*journal.epochs().last()?, 0).ok()?[..]).ok()
+    Segment::decode(&mut &journal.read(*journal.epochs().last()?, 0, usize::MAX).ok()?[..]).ok()
 }
 
 /// Cuts off a block that a crash left unfinished: nobody has seen what came of it. Returns the last segment and the
@@ -290,8 +290,9 @@ fn last_segment(journal: &JournalFolder) -> Option<Segment> {
 fn repair(journal: &JournalFolder, written: u64) -> Result<Option<(Segment, usize)>, String> {
     let Some(epoch) = journal.epochs().pop() else { return Ok(None) };
     let file = journal.file(epoch);
-    let bytes =
-        journal.read(epoch, 0).map_err(|error| format!("{} can't be read: {error}", file.display()))?;
+    let bytes = journal
+        .read(epoch, 0, usize::MAX)
+        .map_err(|error| format!("{} can't be read: {error}", file.display()))?;
     let mut rest = &bytes[..];
     match (Segment::decode(&mut rest), codec::decode::<Vec<Record>>(&mut rest)) {
         (Ok(segment), Err(BlockError::Incomplete)) if written <= writes_begun(&segment)? => {

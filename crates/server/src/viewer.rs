@@ -32,7 +32,7 @@ use tokio::time::timeout;
 
 use super::audit::report_difference;
 use super::client::{Client, HttpError};
-use super::collector::{CollectError, Collector, StartSegment};
+use super::collector::{CollectError, Collector, Progress, StartSegment};
 use super::control::{Instruction, blocking};
 use super::status::Status;
 use crate::live::merge::MergeError;
@@ -183,9 +183,10 @@ impl Viewer {
     fn merge(&self, since: StartSegment) -> Result<String, CollectError> {
         let mut collector = Collector::open(&self.client, &self.status()?, since)?;
         let remark = loop {
-            let has_more = collector.read_more(&self.client, &self.status()?)?;
-            match collector.merger.advance(Micros(0)) {
-                Ok(()) if has_more => {}
+            let Progress { has_rotated, merged } =
+                collector.merge_more(&self.client, &self.status()?, Micros(0))?;
+            match merged {
+                Ok(()) if has_rotated => {}
                 Ok(()) => break String::new(),
                 Err(MergeError::LateRecord) => return Err(CollectError::Rotating),
                 Err(MergeError::MissingJournal) => return Err(CollectError::MissingJournal),
@@ -215,21 +216,21 @@ impl Viewer {
         };
         let mut name = "run";
         loop {
-            match self.status().and_then(|status| collector.read_more(&self.client, &status)) {
-                Ok(_) => {}
-                Err(obstacle @ CollectError::Unreachable(_)) => {
-                    wait(obstacle)?;
-                    continue;
-                }
-                Err(
-                    obstacle @ (CollectError::Rotating
-                    | CollectError::MissingJournal
-                    | CollectError::Unusable(_)),
-                ) => {
-                    return wait(obstacle);
-                }
-            }
-            let merged = collector.merger.advance(MARGIN);
+            let merged =
+                match self.status().and_then(|status| collector.merge_more(&self.client, &status, MARGIN)) {
+                    Ok(progress) => progress.merged,
+                    Err(obstacle @ CollectError::Unreachable(_)) => {
+                        wait(obstacle)?;
+                        continue;
+                    }
+                    Err(
+                        obstacle @ (CollectError::Rotating
+                        | CollectError::MissingJournal
+                        | CollectError::Unusable(_)),
+                    ) => {
+                        return wait(obstacle);
+                    }
+                };
             if merged != Err(MergeError::MissingJournal) {
                 send(std::mem::replace(&mut name, "more"), &collector.merger.take_text())?;
             }

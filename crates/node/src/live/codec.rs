@@ -16,7 +16,8 @@ use crate::store::fnv;
 /// The format version of journals, backups and the records of a disk.
 pub const VERSION: u8 = 1;
 
-const HEAD_BYTES: usize = 17;
+/// The size of a block without its payload.
+pub const HEAD_BYTES: usize = 17;
 
 type Checksum = fn(&[u8]) -> u64;
 

@@ -10,12 +10,14 @@ use std::collections::{BTreeMap, VecDeque};
 use serde::{Deserialize, Serialize};
 
 use super::journal::{Checkpoint, JournalEvent, MIN_PAUSE, Record, Segment};
+use crate::raft::configuration::Configuration;
+use crate::raft::server::Durable;
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::{self, Origin};
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::line::Line;
 use crate::sim::real::RealEvent;
-use crate::sim::saved::Saved;
+use crate::sim::saved::{Saved, ServerState};
 use crate::sim::statement::Setup;
 use translate::Translator;
 
@@ -115,6 +117,11 @@ impl Merger {
                 MAX_SCRIPT_BYTES >> 20
             ));
         }
+        // The replay decodes its own copy of the data, so the segments' copies go first.
+        for (Segment { checkpoint, .. }, _) in &mut segments {
+            let disk = Durable::new(Configuration::default());
+            checkpoint.state = ServerState { disk, pending: VecDeque::new(), process: None };
+        }
         let translator = Translator::new(&setup, start, &faults, Origin::current().comment() + &header)?;
         let mut merger = Merger { backlogs: BTreeMap::new(), translator };
         segments.into_iter().for_each(|(segment, liveness)| merger.add_server(segment, liveness));
@@ -165,7 +172,7 @@ impl Merger {
     /// Returns the new lines, and after them one that gives the time reached: `at 1500ms`.
     pub fn take_text(&mut self) -> String {
         let end = Line::At { time: self.translator.run_time(), nth: None, line: None };
-        format!("{}{end}\n", self.translator.take_text())
+        self.translator.take_text() + &format!("{end}\n")
     }
 
     /// Returns the remaining lines. A run that is played beyond them goes on as a simulation.

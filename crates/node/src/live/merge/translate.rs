@@ -27,6 +27,9 @@ const MAX_DELAY: Micros = Micros::millis(250);
 /// The room that is left for the last lines of a script.
 const LAST_LINES_BYTES: usize = 1024;
 
+/// The number of bytes of text after which the servers' equal data is made to share memory again.
+const SHARING_INTERVAL: usize = 16 << 10;
+
 type Translated = Result<(), MergeError>;
 
 #[derive(Debug)]
@@ -275,6 +278,9 @@ impl Translator {
         let line = format!("{}\n", Line::At { time, nth, line: Some(Line::Act(statement.clone()).into()) });
         if self.size() + line.len() + LAST_LINES_BYTES > MAX_SCRIPT_BYTES {
             return Err(MergeError::Full);
+        }
+        if self.size() % SHARING_INTERVAL + line.len() >= SHARING_INTERVAL {
+            self.cluster.share_memory();
         }
         self.text += &line;
         self.cluster.act(&statement).map_err(|refused| self.mismatch_error(&refused.to_string()))?;
