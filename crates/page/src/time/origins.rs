@@ -15,7 +15,9 @@ pub(crate) const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 
 /// Warns once if the run has reached its limit of memory, and once as soon as a difference is detected.
 pub(crate) fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec<Effect>) {
-    if run.player.exceeds_memory_limit() && !run.is_large && !run.tracks_real_time() {
+    // Each statement clears the notice, so the warning waits for the last line of a paste or a script.
+    let has_more_lines = run.runs_script() || !run.stage.queue.is_empty();
+    if run.player.exceeds_memory_limit() && !run.is_large && !run.tracks_real_time() && !has_more_lines {
         run.is_large = true;
         *notice = Some(Notice { text: phrase!("open.memory").text().into(), offer: None });
     }

@@ -1,10 +1,13 @@
-//! Tests of opening runs that another version recorded.
+//! Tests of the warnings about a run: that another version recorded it, and that it takes too much memory.
+
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::*;
-use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
+use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction};
 use crate::model::branches::BranchAction;
+use crate::model::msg::Msg;
 use crate::model::reply::Reply;
-use crate::recording::{CORE, DigestTrail, Origin};
+use crate::recording::{Bound, CORE, DigestTrail, Origin};
 use crate::run::saved_run;
 
 /// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
@@ -83,4 +86,21 @@ fn each_branch_keeps_its_origin() {
     update(&mut again, BranchAction::Open(left));
     assert!(again.run().player.is_foreign());
     assert_eq!(again.place.screen.notice, None, "it plays alike");
+}
+
+#[test]
+fn the_warning_about_memory_outlasts_the_lines_that_took_it() {
+    static TAKEN: AtomicUsize = AtomicUsize::new(1);
+    let (mut model, _) = with_a_leader();
+    model
+        .run_mut()
+        .player
+        .set_memory_limit(Bound { taken: || TAKEN.fetch_add(1, Ordering::Relaxed), most: 0 });
+    let lines: String = (0..80).map(|number| format!("SET key{number} value\n")).collect();
+    update(&mut model, Command::Typed(lines));
+    for _ in 0..100 {
+        update(&mut model, Msg::Frame(1_000_000.0));
+    }
+    assert!(model.run().player.exceeds_memory_limit());
+    assert!(model.place.screen.notice.as_ref().is_some_and(|notice| notice.text.contains("MB of memory")));
 }
