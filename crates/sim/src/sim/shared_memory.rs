@@ -10,6 +10,13 @@ use crate::raft::log::Log;
 use crate::store::Store;
 
 impl Cluster {
+    /// Makes the stores share their equal records, even if they have applied different entries. It visits all records.
+    pub fn share_records(&mut self) {
+        let hosts = self.machines.values_mut().filter_map(|machine| machine.host.as_mut());
+        let mut stores: Vec<&mut Store> = hosts.map(|host| &mut host.store).collect();
+        share_with_previous(&mut stores, Store::share_records_with);
+    }
+
     /// Makes equal data of different servers share memory. No value changes.
     pub fn share_memory(&mut self) {
         let (mut logs, mut stores): (Vec<&mut Log>, Vec<&mut Store>) = Default::default();

@@ -28,7 +28,7 @@ const MAX_DELAY: Micros = Micros::millis(250);
 const LAST_LINES_BYTES: usize = 1024;
 
 /// The number of bytes of text after which the servers' equal data is made to share memory again.
-const SHARING_INTERVAL: usize = 16 << 10;
+const SHARING_INTERVAL: usize = 1 << 20;
 
 type Translated = Result<(), MergeError>;
 
@@ -280,6 +280,7 @@ impl Translator {
             return Err(MergeError::Full);
         }
         if self.size() % SHARING_INTERVAL + line.len() >= SHARING_INTERVAL {
+            self.cluster.share_records();
             self.cluster.share_memory();
         }
         self.text += &line;
