@@ -5,7 +5,7 @@
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
-use std::ops::Index;
+use std::ops::{Index, Range};
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -47,13 +47,33 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// Returns the item at `index`, counted from 0.
+    #[inline]
     pub fn get(&self, index: usize) -> Option<&T> {
+        self.rest_of_page(index).first()
+    }
+
+    /// Returns the items from `index` to the end of their page; none if `index` is past the end.
+    #[inline]
+    fn rest_of_page(&self, index: usize) -> &[T] {
         let at = index + self.skipped;
         match at.checked_sub(self.bound) {
-            Some(tail_index) => self.tail.get(tail_index),
-            None => self.full[at / ITEMS_PER_PAGE / PAGES_PER_VOLUME][at / ITEMS_PER_PAGE % PAGES_PER_VOLUME]
-                .get(at % ITEMS_PER_PAGE),
+            Some(tail_index) => self.tail.get(tail_index..).unwrap_or_default(),
+            None => {
+                let page = at / ITEMS_PER_PAGE;
+                &self.full[page / PAGES_PER_VOLUME][page % PAGES_PER_VOLUME][at % ITEMS_PER_PAGE..]
+            }
         }
+    }
+
+    /// Copies the items in a range, as far as they exist.
+    pub fn copy(&self, range: Range<usize>) -> Vec<T> {
+        let count = range.end.min(self.len()).saturating_sub(range.start);
+        let mut items = Vec::with_capacity(count);
+        while items.len() < count {
+            let page = self.rest_of_page(range.start + items.len());
+            items.extend_from_slice(&page[..page.len().min(count - items.len())]);
+        }
+        items
     }
 
     /// Returns an item for writing. Clones aren't affected.
@@ -111,6 +131,7 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// Puts an item at the end.
+    #[inline]
     pub fn push(&mut self, item: T) {
         let tail = Tail::make_mut(&mut self.tail);
         tail.push(item);
@@ -220,7 +241,16 @@ impl<T: Clone> Index<usize> for ChunkedVec<T> {
 
 impl<T: Clone> Extend<T> for ChunkedVec<T> {
     fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
-        items.into_iter().for_each(|item| self.push(item));
+        let mut items = items.into_iter();
+        while let Some(first) = items.next() {
+            let tail = Tail::make_mut(&mut self.tail);
+            tail.push(first);
+            tail.extend(items.by_ref().take(ITEMS_PER_PAGE - tail.len()));
+            if tail.len() < ITEMS_PER_PAGE {
+                break;
+            }
+            self.close_page();
+        }
     }
 }
 
@@ -277,6 +307,7 @@ mod tests {
         assert_eq!((pages.len(), pages.is_empty(), pages.last()), (list.len(), list.is_empty(), list.last()));
         for index in (0..list.len() + 300).step_by(7) {
             assert_eq!(pages.get(index), list.get(index));
+            assert!(pages.copy(index..index + 40).iter().eq(list.iter().skip(index).take(40)));
             assert!(pages.from(index).eq(list.get(index..).unwrap_or_default()));
         }
     }
@@ -292,7 +323,8 @@ mod tests {
                         let first = (!list.is_empty()).then(|| list.remove(0));
                         assert_eq!(pages.pop_front(), first);
                     }),
-                    0 | 1 => (0..size).for_each(|_| { pages.push(number); list.push(number); }),
+                    1 => { pages.extend(0..size as u32); list.extend(0..size as u32); }
+                    0 => (0..size).for_each(|_| { pages.push(number); list.push(number); }),
                     2 => { pages.truncate(size); list.truncate(size); }
                     3 => { pages.forget(size); list.drain(..size.min(list.len())); }
                     4 => clones.iter().for_each(|(other, _)| pages.share_memory_with(other)),

@@ -46,14 +46,16 @@ impl Server {
             write.entries = Some((from, self.log.copy(from, usize::MAX)));
             self.stable = self.stable.min(from.previous());
         }
-        self.begin_write(loose, context);
-        self.begin_write(awaited, context);
+        if !loose.is_empty() {
+            self.begin_write(loose, context);
+        }
+        if !awaited.is_empty() {
+            self.begin_write(awaited, context);
+        }
     }
 
+    #[inline]
     fn begin_write(&mut self, write: Write, context: &mut StepContext) {
-        if write.is_empty() {
-            return;
-        }
         let id = self.next_write;
         self.next_write = WriteId(id.0 + 1);
         let own_vote = write.vote == Some(Some(self.id));

@@ -134,6 +134,7 @@ impl Durable {
     }
 
     /// Carries out a write.
+    #[inline]
     pub fn write(&mut self, write: &Write) {
         if let Some(term) = write.term {
             self.current_term = term;
@@ -166,8 +167,6 @@ impl Durable {
     pub fn write_owned(&mut self, mut write: Write) {
         let entries = write.entries.as_mut().map(|(_, entries)| std::mem::take(entries));
         self.write(&write);
-        for entry in entries.unwrap_or_default() {
-            self.log.append(entry);
-        }
+        self.log.append_all(entries.unwrap_or_default());
     }
 }

@@ -96,6 +96,7 @@ impl Log {
     }
 
     /// Returns the term at an index, or `None` if the index is before the snapshot's last entry or past the end.
+    #[inline]
     pub fn term(&self, index: Index) -> Option<Term> {
         if index == self.prefix.index {
             return Some(self.prefix.term);
@@ -104,6 +105,7 @@ impl Log {
     }
 
     /// Returns the entry at an index, or `None` if it is compacted or past the end.
+    #[inline]
     pub fn get(&self, index: Index) -> Option<&Entry> {
         let offset = index.0.checked_sub(self.prefix.index.0 + 1)?;
         self.entries.get(usize::try_from(offset).ok()?)
@@ -123,14 +125,19 @@ impl Log {
     /// Copies the entries from `index` on, `max` at most.
     pub fn copy(&self, index: Index, max: usize) -> Vec<Entry> {
         let first = index.0.saturating_sub(self.first_index().0) as usize;
-        let end = self.entries.len().min(first.saturating_add(max));
-        (first..end).map(|offset| self.entries[offset].clone()).collect()
+        self.entries.copy(first..first.saturating_add(max))
     }
 
     /// Puts an entry at the end and returns its index.
+    #[inline]
     pub fn append(&mut self, entry: Entry) -> Index {
         self.entries.push(entry);
         self.last_index()
+    }
+
+    /// Puts entries at the end.
+    pub fn append_all(&mut self, entries: Vec<Entry>) {
+        self.entries.extend(entries);
     }
 
     /// Deletes the entry at `index` and all that follow it.

@@ -229,9 +229,20 @@ pub(super) fn wanted_learners(
 // A configuration in the log.
 impl Server {
     /// If the entry at `index` is a configuration it is in force from now on.
+    #[inline]
     pub(super) fn configuration_appended(&mut self, index: Index, context: &mut StepContext) {
-        let Some(Payload::Configuration(new)) = self.log.get(index).map(|e| &e.payload) else { return };
-        let configuration = new.clone();
+        if let Some(Payload::Configuration(new)) = self.log.get(index).map(|e| &e.payload) {
+            self.adopt_configuration(index, new.clone(), context);
+        }
+    }
+
+    #[cold]
+    fn adopt_configuration(
+        &mut self,
+        index: Index,
+        configuration: Arc<Configuration>,
+        context: &mut StepContext,
+    ) {
         self.configuration = (index, configuration.clone());
         context.note(Note::Configured { index, configuration });
         self.refresh_progress(index, context);

@@ -396,15 +396,18 @@ impl Server {
     }
 
     pub(super) fn apply_up_to(&mut self, last: Index, context: &mut StepContext) {
-        while self.last_applied < last {
-            let index = self.last_applied.next();
-            let Some(entry) = self.log.get(index).cloned() else { break };
-            self.last_applied = index;
-            let request = match &mut self.role {
-                Role::Leader(leader) => leader.take_request(index),
-                _ => None,
-            };
-            context.effects.push(Effect::Apply { index, entry, request });
+        let first = self.last_applied.next();
+        if first <= last && self.log.get(first).is_some() {
+            self.last_applied = last.min(self.log.last_index());
+            // `extend` builds each effect in its place, which is quicker than pushing it.
+            context.effects.extend((first.0..self.last_applied.next().0).map(Index).map(|index| {
+                let request = match &mut self.role {
+                    Role::Leader(leader) => leader.take_request(index),
+                    _ => None,
+                };
+                let entry = self.log.get(index).expect("the log has no gaps").clone();
+                Effect::Apply { index, entry, request }
+            }));
         }
         self.serve_follower_reads(context);
     }

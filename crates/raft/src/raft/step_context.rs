@@ -57,6 +57,7 @@ impl<'a> StepContext<'a> {
         self.observer.follow_up(|| change);
     }
 
+    #[inline]
     pub(super) fn note(&mut self, note: Note) {
         self.observer.follow_up(|| Followup::Noted(note.clone()));
         self.effects.push(Effect::Note(note));
