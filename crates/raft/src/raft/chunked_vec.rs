@@ -215,6 +215,14 @@ impl<T: Clone> ChunkedVec<T> {
         }
     }
 
+    /// Returns the number of items at the start of both lists that are in shared volumes, and so are equal.
+    pub fn count_shared(&self, with: &ChunkedVec<T>) -> usize {
+        let shared =
+            self.full.iter().zip(with.full.iter()).take_while(|(own, other)| Arc::ptr_eq(own, other));
+        let pages: usize = shared.map(|(volume, _)| volume.len()).sum();
+        if self.skipped == with.skipped { (pages * ITEMS_PER_PAGE).saturating_sub(self.skipped) } else { 0 }
+    }
+
     /// Frees the volumes once all their items are dropped.
     fn free_dropped_volumes(&mut self) {
         if self.skipped >= self.bound {
@@ -349,9 +357,12 @@ mod tests {
         let same = |volume: usize| Arc::ptr_eq(&shorter.full[volume], &longer.full[volume]);
         assert_eq!([0, 1, 2].map(same), [true, true, false], "the last volumes differ");
         assert!(Arc::ptr_eq(&shorter.full[2][0], &longer.full[2][0]), "but not in their first page");
+        assert_eq!(shorter.count_shared(&longer), 2 * volume);
         shorter.extend(2 * volume + 40..2 * volume + 70);
         shorter.share_memory_with(&longer);
         shorter.truncate(longer.len());
         assert!(Arc::ptr_eq(&shorter.full, &longer.full) && Tail::ptr_eq(&shorter.tail, &longer.tail));
+        *shorter.get_mut(volume + 1).unwrap() = 0;
+        assert_eq!(shorter.count_shared(&longer), volume);
     }
 }

@@ -171,6 +171,11 @@ impl Log {
         copy.share_memory_with(&self.entries);
     }
 
+    /// Returns a number of entries at the start that are equal in a copy, because they share their memory.
+    pub fn count_shared_with_copy(&self, copy: &ChunkedVec<Entry>) -> usize {
+        copy.count_shared(&self.entries)
+    }
+
     /// Returns the latest configuration up to and including `index`, and its index.
     pub fn configuration_at(&self, index: Index) -> (Index, &Arc<Configuration>) {
         let found = self.iter().rev().filter(|(i, _)| *i <= index).find_map(|(i, e)| match &e.payload {

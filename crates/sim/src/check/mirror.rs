@@ -11,6 +11,9 @@ use crate::raft::chunked_vec::ChunkedVec;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::{Index, Term};
 
+/// The length from which a copy shares memory with its log after a full comparison, so that the next one can skip that part.
+const MIN_SHARED_ENTRIES: usize = 128;
+
 #[derive(Clone, Debug)]
 pub(super) struct LogCopy {
     /// The last index and term covered by the snapshot.
@@ -101,6 +104,9 @@ impl LogCopy {
         self.entries.truncate((from.0 - log.first_index().0) as usize);
         self.prefix = prefix;
         self.copy(log, from);
+        if extent == CompareScope::WholeLog && self.entries.len() >= MIN_SHARED_ENTRIES {
+            self.share_memory_with_log(log);
+        }
         Change { from, deleted_entries: lost, uncovered, prefix_moved }
     }
 
@@ -116,7 +122,9 @@ impl LogCopy {
         let first = log.first_index();
         let end = self.last_index.min(log.last_index()).max(log.prefix.index).next();
         if extent == CompareScope::WholeLog {
-            return (first.0..end.0)
+            let has_same_start = log.prefix.index == self.prefix.0;
+            let equal = if has_same_start { log.count_shared_with_copy(&self.entries) } else { 0 };
+            return (first.0 + equal as u64..end.0)
                 .map(Index)
                 .find(|index| !self.has_same_entry_at(log, *index))
                 .unwrap_or(end);
