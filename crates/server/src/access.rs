@@ -3,11 +3,9 @@
 use std::net::IpAddr;
 use std::path::Path;
 
-use axum::extract::{Request, State};
 use axum::http::uri::Authority;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use subtle::ConstantTimeEq;
@@ -74,12 +72,8 @@ impl Secret {
     }
 }
 
-/// Refuses requests that aren't allowed, and keeps other sites from framing or sniffing the responses.
-pub(super) async fn guard(State(secret): State<Option<Secret>>, request: Request, next: Next) -> Response {
-    let mut response = match check(request.uri().path(), request.headers(), secret.as_ref()) {
-        Ok(()) => next.run(request).await,
-        Err(error) => error.into_response(),
-    };
+/// Keeps other sites from framing or sniffing a response, and lets a browser ask for the secret.
+pub(super) fn add_headers(response: &mut Response) {
     let asks_for_secret = response.status() == StatusCode::UNAUTHORIZED;
     let headers = response.headers_mut();
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
@@ -87,10 +81,10 @@ pub(super) async fn guard(State(secret): State<Option<Secret>>, request: Request
     if asks_for_secret {
         headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Basic realm=\"Raftarium\""));
     }
-    response
 }
 
-fn check(path: &str, headers: &HeaderMap, secret: Option<&Secret>) -> Result<(), HttpError> {
+/// Refuses a request that isn't allowed.
+pub(super) fn check(path: &str, headers: &HeaderMap, secret: Option<&Secret>) -> Result<(), HttpError> {
     let header = |name| headers.get(name).map(|value: &HeaderValue| value.to_str().unwrap_or_default());
     let host = header("host").unwrap_or_default();
     let is_own =

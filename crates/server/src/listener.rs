@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use axum::Router;
 use axum::body::to_bytes;
-use axum::extract::{DefaultBodyLimit, Request};
-use axum::http::{StatusCode, header};
-use axum::middleware::{Next, from_fn, from_fn_with_state};
+use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::http::{Method, StatusCode, header};
+use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
@@ -114,11 +114,9 @@ pub async fn close(stream: &mut TcpStream) {
 ///
 /// Beyond 7/8 of the connection limit, new connections get a short idle timeout. So idle clients can't lock out other servers.
 pub(crate) async fn serve_http(listener: TcpListener, routes: Router, secret: Option<Secret>) {
-    let routes = routes
-        .layer(DefaultBodyLimit::max(MAX_REQUEST_BYTES))
-        .layer(from_fn(enforce_limits))
-        .layer(from_fn(explain_refusal))
-        .layer(from_fn_with_state(secret, access::guard));
+    // Each layer costs every request several allocations, so one layer has all checks.
+    let routes =
+        routes.layer(DefaultBodyLimit::max(MAX_REQUEST_BYTES)).layer(from_fn_with_state(secret, guard));
     let long_lived = Arc::new(Semaphore::new(connection_limit() / 8 * 7));
     accept(listener, TOO_MANY, |stream| {
         let permit = long_lived.clone().try_acquire_owned().ok();
@@ -142,6 +140,16 @@ pub(crate) async fn serve_http(listener: TcpListener, routes: Router, secret: Op
     .await;
 }
 
+async fn guard(State(secret): State<Option<Secret>>, request: Request, next: Next) -> Response {
+    let method = request.method().clone();
+    let mut response = match access::check(request.uri().path(), request.headers(), secret.as_ref()) {
+        Ok(()) => explain_refusal(&method, enforce_limits(request, next).await.into_response()).await,
+        Err(error) => error.into_response(),
+    };
+    access::add_headers(&mut response);
+    response
+}
+
 async fn enforce_limits(request: Request, next: Next) -> Result<Response, HttpError> {
     conditions::check(request.method(), request.uri().path(), request.headers())?;
     let why = "outcome unknown: the request took too long";
@@ -150,9 +158,7 @@ async fn enforce_limits(request: Request, next: Next) -> Result<Response, HttpEr
 }
 
 /// Gives axum's own refusals a reason, and escapes what they repeat of the request.
-async fn explain_refusal(request: Request, next: Next) -> Response {
-    let method = request.method().clone();
-    let response = next.run(request).await;
+async fn explain_refusal(method: &Method, response: Response) -> Response {
     let status = response.status();
     if status != StatusCode::METHOD_NOT_ALLOWED && !(status.is_client_error() && is_text(&response)) {
         return response;

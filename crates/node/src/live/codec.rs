@@ -18,6 +18,8 @@ pub const VERSION: u8 = 1;
 
 /// The size of a block without its payload.
 pub const HEAD_BYTES: usize = 17;
+/// The room with which an encoding begins. Most blocks and frames fit, so that their buffer needn't grow.
+const USUAL_BYTES: usize = 512;
 
 type Checksum = fn(&[u8]) -> u64;
 
@@ -54,11 +56,18 @@ pub fn encode_version(version: u8, value: &impl Serialize) -> Vec<u8> {
 }
 
 pub(super) fn encode_with(version: u8, checksum: Checksum, value: &impl Serialize) -> Vec<u8> {
-    let mut block = postcard::to_extend(value, vec![0; HEAD_BYTES]).expect("our types have a known length");
+    let mut block = encode_after(&[0; HEAD_BYTES], value);
     let (head, payload) = block.split_at_mut(HEAD_BYTES);
     let (length, hash) = (payload.len() as u64, checksum(payload));
     head.copy_from_slice(&[&[version][..], &length.to_le_bytes(), &hash.to_le_bytes()].concat());
     block
+}
+
+/// Returns `head`, followed by a value in postcard.
+pub(super) fn encode_after(head: &[u8], value: &impl Serialize) -> Vec<u8> {
+    let mut bytes = Vec::with_capacity(USUAL_BYTES);
+    bytes.extend_from_slice(head);
+    postcard::to_extend(value, bytes).expect("our types have a known length")
 }
 
 /// Returns the size of the first block, as its head gives it.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::codec;
 use super::faults::Faults;
 use crate::host::Answer;
 use crate::raft::message::Message;
@@ -54,7 +55,7 @@ pub struct Contact {
 
 impl Frame {
     pub fn encode(&self) -> Vec<u8> {
-        postcard::to_extend(self, vec![VERSION]).expect("our types have a known length")
+        codec::encode_after(&[VERSION], self)
     }
 
     /// Decodes a frame.

@@ -187,7 +187,8 @@ impl Command {
     /// Returns words that parse back to this command. The exception is a `MULTI` with an argument that ends
     /// in `;`.
     pub fn words(&self) -> Vec<Bytes> {
-        let mut words = vec![self.name().into()];
+        let mut words = Vec::with_capacity(4);
+        words.push(self.name().into());
         words.extend_from_slice(self.own_keys());
         match self {
             Command::Incr { by: 1, .. } => {}

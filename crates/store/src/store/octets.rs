@@ -11,6 +11,9 @@ use std::fmt;
 
 use super::Bytes;
 
+/// The room with which an encoding begins. Most requests fit, so that their buffer needn't grow.
+const USUAL_BYTES: usize = 256;
+
 /// Encodes values into a buffer.
 #[derive(Clone, Debug)]
 pub struct Writer {
@@ -20,7 +23,9 @@ pub struct Writer {
 impl Writer {
     /// Starts an encoding with its version byte.
     pub fn new(version: u8) -> Writer {
-        Writer { bytes: vec![version] }
+        let mut bytes = Vec::with_capacity(USUAL_BYTES);
+        bytes.push(version);
+        Writer { bytes }
     }
 
     pub fn byte(&mut self, byte: u8) {

@@ -145,7 +145,11 @@ impl Session {
             if !self.answers.contains_key(&request.sequence) {
                 self.last_command = remembers_command.then(|| request.command.fingerprint());
             }
-            self.answers = self.answers.split_off(&request.first_outstanding);
+            while let Some(oldest) =
+                self.answers.first_entry().filter(|it| *it.key() < request.first_outstanding)
+            {
+                oldest.remove();
+            }
             self.answers.entry(request.sequence).or_insert_with(|| response.clone());
             self.last_sequence = request.sequence;
         }
