@@ -5,12 +5,11 @@
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { gzipAsync } from '@gfx/zopfli';
 import { build } from 'esbuild';
 
 const [coreFolder, packageFolder, version] = process.argv.slice(2);
-const here = path.dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 
 /** The declarations that `index.d.ts` leads to. */
 const DECLARATIONS = ['index', 'raft', 'types', 'error', 'agents/file', 'agents/indexed-db'];
@@ -28,23 +27,16 @@ const corePlugin = {
   },
 };
 
-async function compile(format, commonJs) {
+async function compile(format) {
   const options = { bundle: true, minify: true, format, target: 'es2022', write: false, plugins: [corePlugin] };
   const entryPoints = [path.join(here, 'src/index.ts')];
-  return (await build({ ...options, entryPoints, define: { COMMON_JS: commonJs } })).outputFiles[0].text;
+  return (await build({ ...options, entryPoints })).outputFiles[0].text;
 }
 
 async function bundle() {
   const banner = `/*! Raftarium ${version}, MIT OR Apache-2.0 */\n`;
-  const text = await compile('esm', 'undefined');
-  // Minifying drops the comments that keep bundlers from following the file agent's import.
-  const parts = text.split(/\bimport\((?=[\w$]+\))/);
-  if (parts.length !== 2) throw new Error(`expected one dynamic import, found ${parts.length - 1}`);
-  const code = parts.join('import(/* webpackIgnore: true */ /* @vite-ignore */ ');
-  writeFileSync(path.join(packageFolder, 'raftarium.js'), banner + code);
-  // Under another name, bundlers don't take `module.require` for an import.
-  const common = `'use strict';const ownModule=module;${await compile('cjs', 'ownModule')}`;
-  writeFileSync(path.join(packageFolder, 'raftarium.cjs'), banner + common.replace(/\bimport\([\w$]+\)/, 'void 0'));
+  writeFileSync(path.join(packageFolder, 'raftarium.js'), banner + (await compile('esm')));
+  writeFileSync(path.join(packageFolder, 'raftarium.cjs'), banner + (await compile('cjs')));
 }
 
 function declare() {
@@ -86,7 +78,7 @@ function describe() {
       './package.json': './package.json',
     },
     sideEffects: false,
-    engines: { node: '>=18' },
+    engines: { node: '>=26' },
   };
   writeFileSync(path.join(packageFolder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   writeFileSync(path.join(packageFolder, 'README.md'), joinManual());

@@ -23,7 +23,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    container: rust:1.95.0-bookworm
+    container: rust:1.100.1-bookworm
     timeout-minutes: 150 # a private repository has two cores, and its first run has no cache
     env:
       CARGO_TERM_COLOR: always
@@ -34,6 +34,10 @@ jobs:
           persist-credentials: false
       # The container runs as root in a folder of the runner's user, and git refuses to work in another user's folder.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+        with:
+          node-version: 26
+          package-manager-cache: false
       # Caches the compiled dependencies and tools until a lock file changes.
       - uses: actions/cache@cdf6c1fa76f9f475f3d7449005a359c84ca0f306 # v5.0.3
         with:

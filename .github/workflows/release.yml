@@ -33,6 +33,10 @@ jobs:
           persist-credentials: false
           fetch-depth: 0 # for the upgrade from the latest release
       - run: rustup toolchain install
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+        with:
+          node-version: 26
+          package-manager-cache: false
       - run: cargo xtask release pack "$TAG"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:

@@ -2,7 +2,6 @@
 
 import { Core, type Handlers } from 'raftarium:core';
 import { RaftError, toError } from './error.js';
-import { loadModule } from './node-modules.js';
 import type { Settings } from './options.js';
 import { Requests } from './requests.js';
 
@@ -10,10 +9,8 @@ import { Requests } from './requests.js';
 export const now = (): number => performance.now() * 1000;
 
 /** Draws the seed of a start. Programs may seed `Math.random`, and two starts must never share a session. */
-export async function drawSeed(): Promise<number> {
-  // Node.js 18 has no global `crypto`.
-  const source = globalThis.crypto ?? (await loadModule('crypto')).webcrypto;
-  const [high, low] = source.getRandomValues(new Uint32Array(2));
+export function drawSeed(): number {
+  const [high, low] = crypto.getRandomValues(new Uint32Array(2));
   return (high >>> 11) * 2 ** 32 + low;
 }
 

@@ -162,7 +162,8 @@ export class Node {
     const checkStops = () => {
       if (stops !== this.#stops) throw new RaftError('not-running', 'the node was stopped while it started');
     };
-    const [seed] = await Promise.all([drawSeed(), loadCore()]);
+    const seed = drawSeed();
+    await loadCore();
     checkStops();
     const loading = this.storage.load(this.self);
     const hangs = 'the start waits for the storage: restore, or a write of the last start, hangs';

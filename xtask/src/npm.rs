@@ -7,9 +7,6 @@ use crate::browser::Browser;
 use crate::command::{built_program, cargo, command, find, root, run};
 use crate::{Outcome, installed, page, tools};
 
-/// The versions of Node.js in which the package is tested, if they can be had.
-const NODE_VERSIONS: [u32; 2] = [18, 20];
-
 /// The tests that run the manual's code and `js/examples`, and that compile a program with the package's types.
 const EXAMPLE_TESTS: [&str; 5] = [
     "test/manual.test.js",
@@ -19,7 +16,7 @@ const EXAMPLE_TESTS: [&str; 5] = [
     "test/projects/package.test.js",
 ];
 
-/// The features of WebAssembly that Rust uses. Node.js 18 has them all.
+/// The features of WebAssembly that Rust uses.
 const WASM_FEATURES: [&str; 6] = [
     "bulk-memory",
     "multivalue",
@@ -31,7 +28,7 @@ const WASM_FEATURES: [&str; 6] = [
 
 /// Builds `target/npm/raftarium-VERSION.tgz`, and returns its path.
 pub fn pack() -> Outcome<PathBuf> {
-    find("npm").ok_or("the npm package needs Node.js 18 or later, with npm, on the path")?;
+    find("npm").ok_or("the npm package needs Node.js 26 or later, with npm, on the path")?;
     let (folder, version) = (root().join("target/npm"), installed::version()?);
     let (core, package) = (folder.join("core"), folder.join("package"));
     install_dependencies("js")?;
@@ -96,10 +93,8 @@ pub fn test(browser: &Browser) -> Outcome {
     lint()?;
     installed::in_empty_folder(|project| {
         install(&packed, project)?;
-        for node in nodes() {
-            run_tests(&node, project, "test", browser)?;
-        }
-        run_tests(Path::new("node"), project, "test/projects", browser)
+        run_files(project, ["test/*.test.js"], browser)?;
+        run_files(project, ["test/projects/*.test.js"], browser)
     })
 }
 
@@ -108,7 +103,7 @@ pub(crate) fn test_examples(browser: &Browser) -> Outcome {
     let packed = pack()?;
     installed::in_empty_folder(|project| {
         install(&packed, project)?;
-        run_files(Path::new("node"), project, EXAMPLE_TESTS.map(PathBuf::from), browser)
+        run_files(project, EXAMPLE_TESTS, browser)
     })
 }
 
@@ -136,39 +131,9 @@ fn install(packed: &Path, project: &Path) -> Outcome {
         .try_for_each(|name| page::copy(&root().join("js").join(name), &project.join(name)))
 }
 
-/// Returns the programs of [`NODE_VERSIONS`], and the one on the path.
-fn nodes() -> Vec<PathBuf> {
-    let mut nodes = Vec::from_iter(find("node"));
-    for major in NODE_VERSIONS {
-        match tools::find_node(major) {
-            Some(node) if nodes.contains(&node) => {}
-            Some(node) => nodes.push(node),
-            None => println!(
-                "xtask: Left out: Node.js {major}, which is not on the path; micromamba would install it"
-            ),
-        }
-    }
-    nodes
-}
-
-/// Runs the test files of one folder. They are named, because Node.js 18 would run every file below it.
-fn run_tests(node: &Path, project: &Path, folder: &str, browser: &Browser) -> Outcome {
-    let entries = fs::read_dir(project.join(folder)).map_err(|error| format!("js/{folder}: {error}"))?;
-    let files = entries
-        .flatten()
-        .map(|entry| entry.path())
-        .filter(|path| path.to_string_lossy().ends_with(".test.js"));
-    println!("xtask: js/{folder}, with {}", node.display());
-    run_files(node, project, files, browser)
-}
-
-fn run_files(
-    node: &Path,
-    project: &Path,
-    files: impl IntoIterator<Item = PathBuf>,
-    browser: &Browser,
-) -> Outcome {
-    let mut tests = command(node);
+/// Runs test files, which may be given as patterns.
+fn run_files<const N: usize>(project: &Path, files: [&str; N], browser: &Browser) -> Outcome {
+    let mut tests = command("node");
     tests.args(["--test", "--test-reporter=spec"]).args(files).current_dir(project);
     browser.configure(tests.env("RAFTARIUM_CHECKOUT", root()))?;
     run(&mut tests)

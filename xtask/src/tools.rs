@@ -40,12 +40,7 @@ pub fn set_up() -> Outcome {
     if is_at_least(&version, &pins.trunk) {
         return Ok(());
     }
-    install("trunk", &pins.trunk, "4 to 7 minutes").map_err(|why| {
-        format!(
-            "{why}. GCC 16 can't compile this Trunk. A later Trunk works too: \
-             `cargo install trunk --locked --ignore-rust-version`"
-        )
-    })
+    install("trunk", &pins.trunk, "4 to 7 minutes")
 }
 
 /// Returns whether the output of `--version`, such as "trunk 0.22.1", names the minimum version or a later one.
@@ -215,18 +210,6 @@ pub(crate) fn add_esbuild() -> Outcome<Option<PathBuf>> {
 pub fn install_geckodriver() -> Outcome<PathBuf> {
     install("geckodriver", GECKODRIVER_VERSION, "2 to 4 minutes")?;
     find("geckodriver").ok_or_else(|| "geckodriver was installed, yet is not found".to_owned())
-}
-
-/// Returns Node.js in this major version: the one on the path, or else conda-forge's build in `.tools/`. Returns `None`
-/// if that is needed and micromamba is missing.
-pub fn find_node(major: u32) -> Option<PathBuf> {
-    let prefix = tools_folder().join(format!("node{major}"));
-    let own = prefix.join(if cfg!(windows) { "node.exe" } else { "bin/node" });
-    let is_wanted = |node: &PathBuf| {
-        output_of(command(node).arg("--version")).is_some_and(|text| text.starts_with(&format!("v{major}.")))
-    };
-    let install = || install_with_micromamba(&format!("nodejs={major}"), &prefix).and(Some(own.clone()));
-    find("node").into_iter().chain([own.clone()]).find(is_wanted).or_else(install)
 }
 
 /// Returns the linter of workflows, from the path or installed with micromamba; `None` without both.

@@ -12,10 +12,6 @@ const LATEST_RELEASE: &str = "1884b4c107061e99590bdaa5108b20ca5cf73062";
 /// The folder for that release's sources.
 const FOLDER: &str = "target/released";
 
-/// Cargo's settings that keep an earlier release's procedural macros from being stripped. `Cargo.toml` says why.
-const KEEP_MACROS: &str =
-    "profile.dev.package.'*'.strip = 'none'\nprofile.release.build-override.strip = 'none'\n";
-
 /// Returns whether the latest release is in this repository's history. A copy of the project that began a new git
 /// history has no release to upgrade from. A shallow clone can't tell, so the result is true for a shallow clone.
 pub(crate) fn has_earlier_release() -> Outcome<bool> {
@@ -31,11 +27,6 @@ fn extract_latest() -> Outcome<PathBuf> {
     }
     let old = root().join(FOLDER).join(LATEST_RELEASE);
     sources::extract(LATEST_RELEASE, &old)?;
-    // Cargo also reads the settings of the folders above a workspace.
-    let settings = root().join(FOLDER).join(".cargo");
-    let written =
-        fs::create_dir_all(&settings).and_then(|()| fs::write(settings.join("config.toml"), KEEP_MACROS));
-    written.map_err(|error| format!("{}: {error}", settings.display()))?;
     Ok(old)
 }
 

@@ -5,7 +5,6 @@
 
 import type { Server } from 'node:net';
 import { RaftError } from '../error.js';
-import { loadModule } from '../node-modules.js';
 
 type Unlock = () => Promise<void>;
 
@@ -17,7 +16,10 @@ const MAX_SOCKET_PATH_BYTES = 103;
 
 /** Locks a file in a folder that exists, or throws if another user keeps it locked. */
 export async function lockFile(folder: string, name: string): Promise<Unlock> {
-  const [{ randomInt }, { setTimeout: sleep }] = [await loadModule('crypto'), await loadModule('timers/promises')];
+  const [{ randomInt }, { setTimeout: sleep }] = [
+    process.getBuiltinModule('node:crypto'),
+    process.getBuiltinModule('node:timers/promises'),
+  ];
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const unlock = await tryToLock(folder, name);
     if (unlock) return unlock;
@@ -28,7 +30,10 @@ export async function lockFile(folder: string, name: string): Promise<Unlock> {
 }
 
 async function tryToLock(folder: string, name: string): Promise<Unlock | undefined> {
-  const [files, { createHash }] = [await loadModule('fs/promises'), await loadModule('crypto')];
+  const [files, { createHash }] = [
+    process.getBuiltinModule('node:fs/promises'),
+    process.getBuiltinModule('node:crypto'),
+  ];
   const hash = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 16);
   // All contenders must choose the same place, even if one of them reaches the folder through a short link.
   const realFolder = await files.realpath(folder);
@@ -51,8 +56,8 @@ async function tryToLock(folder: string, name: string): Promise<Unlock | undefin
 
 /** Listens in a folder, and keeps that socket unless another with the same prefix is alive. */
 async function contend(folder: string, prefix: string): Promise<Unlock | undefined> {
-  const [files, fs] = [await loadModule('fs/promises'), await loadModule('fs')];
-  const own = `${prefix}-${(await loadModule('crypto')).randomBytes(6).toString('hex')}`;
+  const [files, fs] = [process.getBuiltinModule('node:fs/promises'), process.getBuiltinModule('node:fs')];
+  const own = `${prefix}-${process.getBuiltinModule('node:crypto').randomBytes(6).toString('hex')}`;
   // On Linux, an open folder has a short path.
   const descriptor = fs.openSync(folder, 'r');
   const base = fs.existsSync(`/proc/self/fd/${descriptor}/`) ? `/proc/self/fd/${descriptor}` : folder;
@@ -77,7 +82,10 @@ async function contend(folder: string, prefix: string): Promise<Unlock | undefin
 
 /** Listens without keeping the process alive. */
 async function listen(path: string): Promise<Unlock> {
-  const server: Server = (await loadModule('net')).createServer((socket) => socket.destroy()).unref();
+  const server: Server = process
+    .getBuiltinModule('node:net')
+    .createServer((socket) => socket.destroy())
+    .unref();
   // Without `exclusive`, the workers of `node:cluster` would let their primary listen.
   const options = { path, exclusive: true, writableAll: process.platform !== 'win32' };
   await new Promise<void>((resolve, reject) => server.on('error', reject).listen(options, resolve));
@@ -86,11 +94,14 @@ async function listen(path: string): Promise<Unlock> {
 
 /** Returns whether a socket's process lives, even if it is paused. It removes the socket of one that was killed. */
 async function isHeld(path: string): Promise<boolean> {
-  const socket = (await loadModule('net')).connect(path);
+  const socket = process.getBuiltinModule('node:net').connect(path);
   const error = await new Promise<NodeJS.ErrnoException | void>((end) => socket.on('connect', end).on('error', end));
   socket.destroy();
   if (error?.code !== 'ECONNREFUSED' && error?.code !== 'ENOENT') return true;
   // One that stays does no harm.
-  await (await loadModule('fs/promises')).unlink(path).catch(() => {});
+  await process
+    .getBuiltinModule('node:fs/promises')
+    .unlink(path)
+    .catch(() => {});
   return false;
 }

@@ -1,7 +1,8 @@
 // Storage in files, for Node. Each node has one file of JSON lines: the state, and then the appended records.
+//
+// Node's modules come from `process.getBuiltinModule`, so that bundlers neither warn nor look for a substitute.
 
 import { RaftError } from '../error.js';
-import { loadModule } from '../node-modules.js';
 import type { RaftNode, RaftPersistAgent, RaftPersistentData } from '../types.js';
 import { lockFile } from './file-lock.js';
 
@@ -13,34 +14,37 @@ export function fileAgent(folder: string): Required<RaftPersistAgent> {
   if (typeof folder !== 'string' || folder === '') throw new RaftError('invalid', 'fileAgent needs a folder');
   // The program may change its directory later.
   const directory = globalThis.process?.cwd?.() ?? '';
-  const findFolder = async () => (await loadModule('path')).resolve(directory, folder);
-  const pathOf = async (node: RaftNode) => `${await findFolder()}/${await fileName(node)}`;
+  const findFolder = () => process.getBuiltinModule('node:path').resolve(directory, folder);
+  const pathOf = (node: RaftNode) => `${findFolder()}/${fileName(node)}`;
   return {
     async lock(node) {
-      await createFolder(await findFolder());
-      return lockFile(await findFolder(), await fileName(node));
+      await createFolder(findFolder());
+      return lockFile(findFolder(), fileName(node));
     },
     async persist(node, state) {
-      const path = await pathOf(node);
-      await createFolder(await findFolder());
+      const path = pathOf(node);
+      await createFolder(findFolder());
       try {
         await writeLines(`${path}.new`, 'w', toLines(state));
         await rename(`${path}.new`, path);
       } catch (error) {
         // On a full disk it would keep the space that is left.
-        await (await loadModule('fs/promises')).unlink(`${path}.new`).catch(() => {});
+        await process
+          .getBuiltinModule('node:fs/promises')
+          .unlink(`${path}.new`)
+          .catch(() => {});
         throw error;
       }
-      await syncFolder(await findFolder());
+      await syncFolder(findFolder());
     },
     async append(node, record) {
-      const { O_APPEND, O_WRONLY } = (await loadModule('fs')).constants;
+      const { O_APPEND, O_WRONLY } = process.getBuiltinModule('node:fs').constants;
       // Without O_CREAT, a file that was deleted is an error, after which the node stores its whole state again.
-      await writeLines(await pathOf(node), O_WRONLY | O_APPEND, [record]);
+      await writeLines(pathOf(node), O_WRONLY | O_APPEND, [record]);
     },
     async restore(node) {
       try {
-        return await readLines(await pathOf(node));
+        return await readLines(pathOf(node));
       } catch (error) {
         if ((error as { code?: string }).code === 'ENOENT') return undefined;
         throw error;
@@ -59,10 +63,10 @@ const MAX_JOINED_LENGTH = 16 << 20;
 const MAX_RENAMES = 25;
 
 /** Returns a name that no other id has, even where file names ignore case. */
-async function fileName({ id }: RaftNode): Promise<string> {
+function fileName({ id }: RaftNode): string {
   let name = String(id).replace(/[^a-z0-9.-]/g, (letter) => `_${letter.charCodeAt(0).toString(16)}_`);
   if (name.length > MAX_NAME_LENGTH) {
-    const { createHash } = await loadModule('crypto');
+    const { createHash } = process.getBuiltinModule('node:crypto');
     name = `${name.slice(0, 64)}~${createHash('sha256').update(name).digest('hex')}`;
   }
   return `${typeof id === 'number' ? 'number' : 'node'}-${name}.jsonl`;
@@ -76,7 +80,7 @@ function toLines(state: RaftPersistentData): unknown[] {
 }
 
 async function writeLines(path: string, flags: string | number, values: unknown[]) {
-  const file = await (await loadModule('fs/promises')).open(path, flags, 0o600);
+  const file = await process.getBuiltinModule('node:fs/promises').open(path, flags, 0o600);
   try {
     for (const value of values) await file.writeFile(`${JSON.stringify(value)}\n`);
     await file.datasync();
@@ -89,27 +93,27 @@ async function writeLines(path: string, flags: string | number, values: unknown[
 async function rename(from: string, to: string) {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await (await loadModule('fs/promises')).rename(from, to);
+      return await process.getBuiltinModule('node:fs/promises').rename(from, to);
     } catch (error) {
       const isPassing = ['EPERM', 'EACCES', 'EBUSY'].includes((error as { code: string }).code);
       if (process.platform !== 'win32' || !isPassing || attempt === MAX_RENAMES) throw error;
-      await (await loadModule('timers/promises')).setTimeout(20);
+      await process.getBuiltinModule('node:timers/promises').setTimeout(20);
     }
   }
 }
 
 /** Creates a folder and its parents. A new folder is safe from a power cut only when its parent is flushed. */
 async function createFolder(folder: string) {
-  const first = await (await loadModule('fs/promises')).mkdir(folder, { recursive: true });
+  const first = await process.getBuiltinModule('node:fs/promises').mkdir(folder, { recursive: true });
   if (first === undefined) return;
-  const { dirname, resolve } = await loadModule('path');
+  const { dirname, resolve } = process.getBuiltinModule('node:path');
   for (let made = folder; made.length >= resolve(first).length; made = dirname(made)) await syncFolder(dirname(made));
 }
 
 /** Flushes a folder's names. Windows can't do that, and neither can some file systems, such as VirtualBox's. */
 async function syncFolder(folder: string) {
   if (process.platform === 'win32') return;
-  const handle = await (await loadModule('fs/promises')).open(folder, 'r');
+  const handle = await process.getBuiltinModule('node:fs/promises').open(folder, 'r');
   try {
     await handle.sync();
   } catch (error) {
@@ -123,7 +127,7 @@ async function syncFolder(folder: string) {
 async function readLines(path: string) {
   const values: RaftPersistentData[] = [];
   let pieces: Buffer[] = [];
-  for await (let chunk of (await loadModule('fs')).createReadStream(path, { highWaterMark: 1 << 20 })) {
+  for await (let chunk of process.getBuiltinModule('node:fs').createReadStream(path, { highWaterMark: 1 << 20 })) {
     for (let end; (end = chunk.indexOf(0x0a)) >= 0; chunk = chunk.subarray(end + 1), pieces = []) {
       values.push(parseLine(Buffer.concat([...pieces, chunk.subarray(0, end)]).toString(), values.length, path));
     }

@@ -69,7 +69,7 @@ impl HandIn {
     pub fn print(&self) -> String {
         let identity = self.sender.identity.trim().chars().take(MAX_IDENTITY_CHARS).collect();
         let head: Head = (VERSION, self.sender.browser_mark.to_be_bytes(), identity);
-        let mut content = postcard::to_allocvec(&head).expect("a vector takes everything");
+        let mut content = postcard::to_vec(&head).expect("a vector takes everything");
         content.extend(checksum(&[&content]).to_be_bytes());
         content.extend(self.pack_body());
         let bytes = [&checksum(&[&content]).to_be_bytes()[..], &content].concat();
@@ -83,7 +83,7 @@ impl HandIn {
             let letters = code.as_ref().and_then(|code| code.split_once('.')).map_or("", |(_, rest)| rest);
             body.push((name.clone(), URL_SAFE_NO_PAD.decode(letters).unwrap_or_default()));
         }
-        let bytes = postcard::to_allocvec(&body).expect("a vector takes everything");
+        let bytes = postcard::to_vec(&body).expect("a vector takes everything");
         let packed = compress_to_vec(&bytes, COMPRESSION_LEVEL);
         if bytes.len() > packed.len() * MAX_EXPANSION { compress_to_vec(&bytes, 0) } else { packed }
     }

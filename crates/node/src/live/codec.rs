@@ -67,7 +67,8 @@ pub(super) fn encode_with(version: u8, checksum: Checksum, value: &impl Serializ
 pub(super) fn encode_after(head: &[u8], value: &impl Serialize) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(USUAL_BYTES);
     bytes.extend_from_slice(head);
-    postcard::to_extend(value, bytes).expect("our types have a known length")
+    postcard::to_extend(value, &mut bytes).expect("our types have a known length");
+    bytes
 }
 
 /// Returns the size of the first block, as its head gives it.

@@ -30,7 +30,7 @@ impl Checkpoint {
                     host.synced(id, call);
                 }
             }
-            JournalEvent::Request(request) => real::serve(host, request, settings, call),
+            JournalEvent::Request(request) => real::requests::serve(host, request, settings, call),
             JournalEvent::Admin(Admin::Change(change)) => host.input(Input::Change(change.clone()), call),
             JournalEvent::Admin(Admin::Transfer(to)) => host.input(Input::Transfer { to: *to }, call),
             JournalEvent::Admin(Admin::Snapshot) => host.compact(call),

@@ -319,7 +319,7 @@ mod tests {
         let options = Options { changes: Changes::Book, back_up: BackUp::Entry, ..Options::default() };
         let stored = [240, 147, 9, 224, 167, 18, 208, 134, 3, 0, 0, 0, 1, 0, 0, 16, 1, 232, 7, 0, 0, 0, 2];
         let rules = Rules::default().without(Rule::StepDown);
-        assert_eq!(postcard::to_allocvec(&(options, rules)).unwrap(), stored);
+        assert_eq!(postcard::to_vec(&(options, rules)).unwrap(), stored);
         assert_eq!(postcard::from_bytes(&stored), Ok((Options::default(), rules)));
     }
 

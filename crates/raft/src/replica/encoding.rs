@@ -16,8 +16,9 @@ const MAX_NUMBER: u64 = 1 << 52;
 pub(crate) struct Blob(#[serde(with = "crate::raft::bulk_bytes")] pub Arc<[u8]>);
 
 /// Appends a value's encoding to `bytes`.
-pub(super) fn encode(value: &impl Serialize, bytes: Vec<u8>) -> Vec<u8> {
-    postcard::to_extend(value, bytes).expect("all lengths are known, and a vector grows")
+pub(super) fn encode(value: &impl Serialize, mut bytes: Vec<u8>) -> Vec<u8> {
+    postcard::to_extend(value, &mut bytes).expect("all lengths are known, and a vector grows");
+    bytes
 }
 
 /// Encodes a value with the version and the checksum.

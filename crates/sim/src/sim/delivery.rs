@@ -126,7 +126,8 @@ impl Cluster {
     fn serve(&mut self, server: ServerId, request: &ClientRequest) {
         if self.is_replay() {
             let settings = self.settings.clone();
-            return self.with_host(server, |host, call| real::serve(host, request, &settings, call));
+            return self
+                .with_host(server, |host, call| real::requests::serve(host, request, &settings, call));
         }
         let (path, request) = (self.read_path(request), request.for_store(&self.settings));
         if self.settings.expiry {

@@ -6,7 +6,7 @@
 //!
 //! Only the proposal that lets keys expire also works in a simulated run, because earlier releases recorded it there.
 
-mod requests;
+pub mod requests;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -25,7 +25,6 @@ use crate::raft::server::Durable;
 use crate::raft::{Micros, ServerId, Time};
 use crate::store::fnv;
 use crate::store::system::SystemCommand;
-pub use requests::serve;
 
 /// The largest snapshot size at which a server's digest includes the store's contents. Hashing more would be slow.
 const MAX_DIGESTED_BYTES: usize = 1 << 20;

@@ -146,7 +146,7 @@ impl Saved {
     /// If the state is too large.
     pub fn encode(server: ServerId, clock: Time, state: &ServerState) -> Result<Saved, String> {
         let bytes =
-            postcard::to_allocvec(&Reduced::new(clock, state.clone())).map_err(|error| error.to_string())?;
+            postcard::to_vec(&Reduced::new(clock, state.clone())).map_err(|error| error.to_string())?;
         if bytes.len() > MAX_STATE_BYTES {
             return Err(format!(
                 "{server} holds more than {} MiB, too much to replay",

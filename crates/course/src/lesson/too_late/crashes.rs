@@ -12,8 +12,8 @@ use crate::words::language::phrase;
 
 /// Returns why the crashes so far put the goals out of reach; `None` if that isn't certain.
 pub(super) fn why_too_late(assignment: &Assignment, cluster: &Cluster) -> Option<String> {
-    let is_wiped =
-        |id: ServerId| cluster.machines[&id].disk.wiped && cluster.rules.keep(Rule::NewDiskNewServer);
+    let may_start_wiped = cluster.rules.broken().any(|rule| rule == Rule::NewDiskNewServer);
+    let is_wiped = |id: ServerId| cluster.machines[&id].disk.wiped && !may_start_wiped;
     let is_down_for_good = |id: ServerId| {
         cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none())
             && (is_wiped(id) || assignment.check_allowed(&Statement::Start(id)).is_err())
