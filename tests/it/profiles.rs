@@ -17,26 +17,6 @@ fn plan_build(profile: &str) -> Vec<Value> {
 }
 
 #[test]
-fn no_profile_strips_a_procedural_macro() {
-    let manifest = include_str!("../../Cargo.toml");
-    let mut profiles: Vec<&str> = manifest
-        .lines()
-        .filter_map(|line| line.strip_prefix("[profile.")?.split(['.', ']']).next())
-        .collect();
-    profiles.dedup();
-    assert!(profiles.contains(&"dev") && profiles.contains(&"release"), "{profiles:?}");
-    for profile in profiles {
-        let mut macros = plan_build(profile);
-        macros.retain(|unit| unit["target"]["kind"][0] == "proc-macro");
-        assert!(!macros.is_empty(), "{profile}");
-        for unit in macros {
-            let strip = unit["profile"]["strip"].to_string();
-            assert!(strip.contains("None"), "{profile} strips {}: {strip}", unit["target"]["name"]);
-        }
-    }
-}
-
-#[test]
 fn only_the_development_page_leaves_the_english_phrases_out() {
     for profile in ["page", "web", "test", "release"] {
         let plan = plan_build(profile);

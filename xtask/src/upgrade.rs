@@ -1,6 +1,5 @@
 //! Upgrades running clusters of the latest release: real servers, and nodes of the npm package.
 
-use std::fs;
 use std::path::PathBuf;
 
 use crate::command::{cargo, executable_name, root, run};
