@@ -3,11 +3,12 @@
 //! The module `readings` has the checks that every interface shares. This one adds those for other programs' commands.
 
 use super::{PastedLine, Problem, etcdctl, first_word, greetings};
+use crate::script::parse::{parse_line, without_backticks};
 use crate::script::readings::punctuation::{ends_command, find_words_to_split, is_option, split_commands};
 use crate::script::readings::remarks;
-use crate::script::readings::spans::sources;
+use crate::script::readings::spans::{end_of, sources, split_at_column};
 use crate::script::readings::{self, Source, request_words};
-use crate::script::text::Word;
+use crate::script::text::{self, Word};
 use crate::store::Bytes;
 use crate::words::language::phrase;
 
@@ -18,10 +19,15 @@ pub(super) fn split_at_semicolons(lines: Vec<PastedLine>, problems: &mut Vec<Pro
     let is_style = lines.len() > 1 && lines.iter().all(has_semicolon);
     let (mut split, mut is_in_transaction) = (Vec::new(), false);
     for PastedLine { number, text, .. } in lines {
-        let words = find_words_to_split(&text);
+        let mut text = text.as_str();
+        while let Some((statement, rest)) = split_off_statement(text) {
+            split.push(PastedLine { number, part: split.len(), text: statement.into() });
+            text = rest;
+        }
+        let words = find_words_to_split(text);
         let has_word = |name: &str| words.iter().any(|word| word.split(b';')[0].is(name));
         is_in_transaction |= words.first().is_some_and(|word| word.split(b';')[0].is("multi"));
-        match split_commands(&text, is_style || is_in_transaction) {
+        match split_commands(text, is_style || is_in_transaction) {
             Ok(commands) => {
                 for command in commands {
                     split.push(PastedLine { number, part: split.len(), text: command.into() });
@@ -32,6 +38,21 @@ pub(super) fn split_at_semicolons(lines: Vec<PastedLine>, problems: &mut Vec<Pro
         is_in_transaction &= !has_word("exec") && !has_word("discard");
     }
     split
+}
+
+/// Splits a chain such as `isolate S1; run 1s` after its first part, so that each part is read as if it stood alone. Returns
+/// `None` for a single statement, and for a line whose semicolons may belong to a value.
+fn split_off_statement(line: &str) -> Option<(&str, &str)> {
+    if !line.contains(';') || parse_line(line).is_ok() || !find_words_to_split(line).is_empty() {
+        return None;
+    }
+    let line = without_backticks(line);
+    let find_semicolon = |word: &Word| match ends_command(word) {
+        true => Some(end_of(word) - 1),
+        false => word.split_around(b';').map(|[_, semicolon, _]| semicolon.span.column),
+    };
+    let (statement, rest) = split_at_column(line, text::words(line).ok()?.iter().find_map(find_semicolon)?);
+    (!statement.trim().is_empty()).then(|| (statement.trim(), rest[1..].trim()))
 }
 
 /// Refuses a store command that is ambiguous. Any other line passes. `is_for_redis` says that the line was copied from
