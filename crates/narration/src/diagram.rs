@@ -25,6 +25,7 @@ mod reader;
 mod sheet;
 mod step;
 mod style;
+mod summary;
 pub mod svg;
 #[cfg(test)]
 mod tests;

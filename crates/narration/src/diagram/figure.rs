@@ -10,6 +10,8 @@ use crate::sim::statement::{ClientId, Party};
 
 /// The row above the servers. It shows the clients, and everything else that belongs to no server.
 pub(super) const TOP_ROW: Party = Party::Client(ClientId(0));
+/// Where the first step is, so that a label fits before it.
+pub(super) const START: i32 = 28;
 /// The shortest quiet time that is marked as a fold. A fold is a time in which nothing is drawn, and which is
 /// shortened.
 const MIN_FOLD: Micros = Micros::millis(30);
@@ -51,6 +53,8 @@ pub(super) struct Stop {
     /// Until this time, the time after the step is drawn stretched, so that messages in flight get visible arrows.
     pub stretched_until: Time,
     pub is_busy: bool,
+    /// The time of one pixel in a summary, where all time is to scale; zero in any other figure.
+    pub pixel: Micros,
 }
 
 /// Something that lasts from one `x` to another, such as a term. `to` is `None` if it hasn't ended yet.
@@ -305,6 +309,9 @@ impl Stop {
     /// Returns the `x` of a time after this stop. Time is drawn stretched until `stretched_until`. The time after that
     /// is drawn to scale under load, and otherwise gets a width that grows only with the logarithm of its duration.
     pub fn position_at(self, at: Time, style: Style) -> i32 {
+        if let Some(pixels) = at.0.checked_div(self.pixel.0) {
+            return START.saturating_add(i32::try_from(pixels).unwrap_or(i32::MAX)).min(i32::MAX / 2);
+        }
         let (stretched_speed, busy_speed) = style.speeds();
         let stretched =
             at.min(self.stretched_until).0.saturating_sub(self.at.0) * stretched_speed / 1_000_000;

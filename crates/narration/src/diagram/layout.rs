@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use super::captions::name_time;
 use super::figure::{
-    Area, Arrow, Caption, Cuts, Figure, Flight, Line, Look, Mark, Placed, Reign, Span, Standing, Stop,
+    Area, Arrow, Caption, Cuts, Figure, Flight, Line, Look, Mark, Placed, Reign, START, Span, Standing, Stop,
     TOP_ROW, Tone,
 };
 use super::labels::{MAX_REACH, Room, join_crowded, width_of};
@@ -24,8 +24,6 @@ use crate::words::language::phrase;
 /// the message is due, but for at most `MAX_STRETCH`.
 const AFTERGLOW: Micros = Micros::millis(3);
 const MAX_STRETCH: Micros = Micros::millis(20);
-/// Where the first step is, so that a label fits before it.
-const START: i32 = 28;
 /// The least distances in pixels between two ticks (the small marks of routine events), and between two times that are
 /// written on the axis.
 const MIN_TICK_DISTANCE: i32 = 3;
@@ -58,7 +56,7 @@ impl Layout {
     /// known, with their names.
     pub fn new(style: Style, rows: Vec<(ServerId, String)>, first: Step) -> Layout {
         let Step { event, at, is_busy, .. } = first;
-        let anchor = Stop { event, at, x: START, stretched_until: at, is_busy };
+        let anchor = Stop { event, at, x: START, stretched_until: at, is_busy, pixel: Micros(0) };
         let figure = Figure { style, rows, stops: vec![anchor], width: START, ..Figure::default() };
         let (departures, flying, latest_on_row, near_labels, near_arrows) = Default::default();
         let mut layout = Layout {
@@ -127,7 +125,8 @@ impl Layout {
         let notable = step.sent.iter().filter(|(_, is_notable)| *is_notable);
         let flights = notable.map(|(post, _)| post.due.min(step.at + MAX_STRETCH));
         let stretched_until = flights.fold(self.anchor.stretched_until.max(step.at + AFTERGLOW), Time::max);
-        self.anchor = Stop { event: step.event, at: step.at, x, stretched_until, is_busy: step.is_busy };
+        self.anchor =
+            Stop { event: step.event, at: step.at, x, stretched_until, is_busy: step.is_busy, ..self.anchor };
         self.figure.stops.push(self.anchor);
         self.record(step, x);
     }

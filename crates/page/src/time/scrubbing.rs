@@ -48,20 +48,14 @@ pub(crate) fn center_on(run: &mut Run, fraction: f64) {
     }
 }
 
-/// Zooms to the most detailed level, from `Level::Steps` on, at which the whole run is in sight, or to the least
-/// detailed level if the run never fits. If the History is already zoomed out like this, returns to `Level::Steps`.
+/// Zooms out until the whole run is in sight. If the History is already zoomed out like this, returns to `Level::Steps`.
 pub(crate) fn toggle_whole_run(run: &mut Run) {
     let Run { viewport, player, hovered, .. } = run;
     (*hovered, viewport.is_panned) = (None, false);
     if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
         return viewport.set_level(Level::Steps, None, player);
     }
-    for level in [Level::Steps, Level::Outline, Level::Sketch, Level::Terms] {
-        viewport.set_level(level, None, player);
-        if viewport.shows_whole_run(player) {
-            break;
-        }
-    }
+    viewport.zoom_to_whole_run(player);
 }
 
 /// Scrolls and zooms with two fingers. `distance` is the distance between the fingers, and `x` is their midpoint.

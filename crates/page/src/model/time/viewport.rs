@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use crate::base::direction::Direction;
 use crate::base::history_offset::HistoryOffset;
-use crate::diagram::{Figure, Flight, Level, POINTER_LENGTH, Sheet, Target};
+use crate::diagram::{Figure, Flight, Level, POINTER_LENGTH, Sheet, Style, Target};
 use crate::model::time::room::Room;
 use crate::raft::Time;
 use crate::recording::{Frame, Player};
@@ -227,7 +227,8 @@ impl Viewport {
             |sheet: &Sheet| (sheet.first_event().0..=sheet.last_event().0 + MAX_CATCH_UP).contains(&event.0);
         let anchor = match self.sheet.as_deref() {
             Some(sheet) if self.is_panned || is_near(sheet) => {
-                let is_true = !is_edited || sheet.is_part_of(player);
+                let is_true =
+                    (!is_edited || sheet.is_part_of(player)) && !sheet.needs_other_width(room.length);
                 let is_kept = is_true && sheet.figure().style == room.style && (is_hurried || !self.is_rough);
                 (!is_kept).then(|| self.anchor_at(None, player))
             }
@@ -269,6 +270,11 @@ impl Viewport {
 
     /// Starts a new layout, and scrolls so that the anchor's moment is `offset` pixels after the picture's beginning.
     fn lay_out(&mut self, player: &Player, Anchor { event, at, offset }: Anchor, is_hurried: bool) {
+        if self.room.style.level == Level::Terms {
+            let Room { style, length, .. } = self.room;
+            let whole = Sheet::replay_whole(player, style, length);
+            return self.show_whole(whole.unwrap_or_else(|| Sheet::summarize(player, style, length)));
+        }
         let mut sheet =
             Sheet::open(player, self.room.style, event, if is_hurried { 0 } else { self.room.length });
         let beginning = |sheet: &Sheet| (sheet.first_event(), sheet.figure().begin, sheet.figure().style);
@@ -283,6 +289,26 @@ impl Viewport {
             self.left = f64::from(left.min(last).max(0));
         }
         (self.sheet, self.scene, self.is_rough) = (Some(Box::new(sheet)), None, is_hurried);
+    }
+
+    fn show_whole(&mut self, sheet: Sheet) {
+        self.sheet = Some(Box::new(sheet));
+        self.scene = None;
+        self.left = 0.0;
+        self.is_rough = false;
+        self.is_panned = false;
+    }
+
+    /// Zooms to the most detailed level, from `Level::Steps` on, at which the whole run is in sight.
+    pub(crate) fn zoom_to_whole_run(&mut self, player: &Player) {
+        for level in [Level::Steps, Level::Outline, Level::Sketch] {
+            let style = Style { level, ..self.room.style };
+            if let Some(sheet) = Sheet::replay_whole(player, style, self.room.length) {
+                (self.level, self.room.style) = (level, style);
+                return self.show_whole(sheet);
+            }
+        }
+        self.set_level(Level::Terms, None, player);
     }
 
     fn keep_playhead_in_sight(&mut self, &Present { player, wall, .. }: &Present) {

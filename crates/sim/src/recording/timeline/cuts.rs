@@ -1,6 +1,6 @@
 //! Tracks which links were cut when. Periods never overlap, so neither do their labels.
 
-use crate::raft::Time;
+use crate::raft::{ServerId, Time};
 use crate::sim::statement::{Ends, Statement};
 
 /// A period in which the same links were cut.
@@ -17,8 +17,8 @@ pub struct Cut {
 /// A partition or a cut link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// The text of a `partition` statement.
-    Partition(String),
+    /// The groups that a `partition` names.
+    Partition(Vec<Vec<ServerId>>),
     /// The cut of one link.
     Link(Ends),
 }
@@ -27,7 +27,7 @@ impl Cut {
     /// Returns the label: `partition S1 | S2 S3`, `cut S1 -> S2, S1 - S3`.
     pub fn text(&self) -> String {
         let description = |part: &Part| match part {
-            Part::Partition(text) => text.clone(),
+            Part::Partition(groups) => Statement::Partition(groups.clone()).to_string(),
             Part::Link(ends) => ends.to_string(),
         };
         let description = self.parts.iter().map(description).collect::<Vec<_>>().join(", ");
@@ -39,7 +39,7 @@ impl Cut {
 pub fn record_statement(cuts: &mut Vec<Cut>, statement: &Statement, at: Time) {
     let open = cuts.last().filter(|cut| cut.to.is_none()).map_or_else(Vec::new, |cut| cut.parts.clone());
     let parts = match statement {
-        Statement::Partition(_) => vec![Part::Partition(statement.to_string())],
+        Statement::Partition(groups) => vec![Part::Partition(groups.clone())],
         Statement::Cut(ends) => open.iter().cloned().chain([Part::Link(*ends)]).collect(),
         Statement::Heal(None) => Vec::new(),
         Statement::Heal(Some(healed)) => {
