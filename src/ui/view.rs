@@ -44,6 +44,7 @@ pub mod notes;
 pub mod notice;
 pub mod overview;
 pub mod palette;
+mod placed;
 pub(crate) mod practice;
 pub mod preferences;
 pub(crate) mod puzzles;

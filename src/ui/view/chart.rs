@@ -24,6 +24,7 @@ use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::picture::View;
 use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::view::button::{button, icon_button};
+use crate::ui::view::placed::Placed;
 use crate::ui::view::save_picture;
 use crate::words::language::phrase;
 
@@ -141,9 +142,9 @@ fn ClientsChart(Props { scene, min_scale, send }: &Props) -> Html {
             </div>
             <div>{ draw_pointer(chart, &scene.0, *pointer, scale) }</div>
             if scene.0.range.is_some() {
-                <div class="chart-whole" style={format!("top:{}px", f64::from(chart.rows.0) * scale)}>
+                <Placed class="chart-whole" pixels={vec![("top", f64::from(chart.rows.0) * scale)]}>
                     { button("btn", phrase!("clients_chart.whole").text(), ChartAction::ChooseRange(None).into(), send) }
-                </div>
+                </Placed>
             }
         </section>
     }
@@ -190,21 +191,21 @@ fn draw_pointer(chart: &Chart, scene: &ChartScene, pointer: Pointer, scale: f64)
             let Some(range) = find_dragged_range(chart, from, to) else { return Html::default() };
             let [left, right] = [range.from, range.to].map(|at| pixels(chart.time.x(at)));
             let (top, bottom) = chart.rows;
-            let style = format!(
-                "left:{left}px;width:{}px;top:{}px;height:{}px",
-                right - left,
-                pixels(top),
-                pixels(bottom - top)
-            );
-            html! { <div class="chart-brush" {style}><span>{ words::format_range(range).join(" – ") }</span></div> }
+            let pixels = vec![
+                ("left", left),
+                ("width", right - left),
+                ("top", pixels(top)),
+                ("height", pixels(bottom - top)),
+            ];
+            html! { <Placed class="chart-brush" {pixels}><span>{ words::format_range(range).join(" – ") }</span></Placed> }
         }
         Pointer::Over(request, (x, y)) => {
             let side = if 2 * x < chart.drawing.width {
-                format!("left:{}px", pixels(x + 14))
+                ("left", pixels(x + 14))
             } else {
-                format!("right:{}px", pixels(chart.drawing.width - x + 14))
+                ("right", pixels(chart.drawing.width - x + 14))
             };
-            html! { <p class="chart-tip" style={format!("{side};top:{}px", pixels(y))}>{ words::describe_request(&request, &scene.frame.cluster) }</p> }
+            html! { <Placed class="chart-tip" pixels={vec![side, ("top", pixels(y))]}>{ words::describe_request(&request, &scene.frame.cluster) }</Placed> }
         }
         Pointer::Away | Pointer::Down { .. } => Html::default(),
     }
