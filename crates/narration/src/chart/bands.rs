@@ -59,7 +59,12 @@ pub(super) fn collect(record: &ClientRecord, time: TimeScale) -> Bands {
     }
     for span in record.list_actions(time.range, step) {
         let x = time.x(span.time.from);
-        groups.push(Group { fault: None, label: span.what.to_string(), bands: vec![(x, x)], place: None });
+        groups.push(Group {
+            fault: None,
+            label: words::name_action(&span.what),
+            bands: vec![(x, x)],
+            place: None,
+        });
     }
     let outages = record.list_outages(time.range, step);
     let outages = Vec::from_iter(outages.iter().map(|outage| (time.x(outage.from), time.x(outage.to))));

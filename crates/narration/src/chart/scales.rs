@@ -116,13 +116,14 @@ impl LatencyScale {
         self.plot.bottom() - Self::PADDING - above * height / (log2(high.0) - log2(low.0))
     }
 
-    /// Draws a labelled line at each power of ten, as far as there is room for the labels.
+    /// Draws a labelled line at each power of ten and at the top, as far as there is room for the labels.
     pub fn draw(self, canvas: &mut Canvas) {
         let Area { left, top, width, .. } = self.plot;
         let mut lines = String::new();
         let mut last_label = i32::MAX;
-        for power in self.range.low.0.ilog10()..=self.range.high.0.ilog10() {
-            let took = Micros(10_u64.pow(power));
+        let LatencyRange { low, high } = self.range;
+        let powers = (low.0.ilog10()..=high.0.ilog10()).map(|power| Micros(10_u64.pow(power)));
+        for took in powers.filter(|took| *took < high).chain([high]) {
             let y = self.y(took);
             lines += &format!("M{left} {y}.5h{width}");
             if last_label - y >= FONT {

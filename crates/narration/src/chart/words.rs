@@ -6,6 +6,7 @@ use crate::figures::clients::{
 };
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::cluster::Cluster;
+use crate::sim::statement::Statement;
 use crate::sim::statement::{DiskFault, Party};
 use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{join_sentences, name_rules_off, span};
@@ -103,6 +104,14 @@ pub(super) fn name_obstacle(obstacle: Obstacle) -> Phrase {
         Obstacle::NoLeader => phrase!("clients_chart.why.no_leader"),
         Obstacle::Handover => phrase!("clients_chart.why.handover"),
         Obstacle::StuckLeader => phrase!("clients_chart.why.stuck"),
+    }
+}
+
+/// Names a statement that disturbs a cluster for a moment.
+pub(super) fn name_action(statement: &Statement) -> String {
+    match statement {
+        Statement::Transfer { to, .. } => phrase!("clients_chart.handover", s = *to).to_string(),
+        other => other.to_string(),
     }
 }
 
