@@ -87,7 +87,7 @@ fn the_phrase_file_has_exactly_the_texts_of_the_scenarios() {
         let texts = [("title", scenario.title), ("text", scenario.text), ("watch", scenario.what_to_watch)];
         expected.extend(texts.map(|(part, text)| format!("scenario.{}.{part} = {text}", scenario.id)));
         let notes =
-            scenario.script.lines().filter_map(|line| line.split_once("note \"")?.1.strip_suffix('"'));
+            scenario.script().lines().filter_map(|line| line.split_once("note \"")?.1.strip_suffix('"'));
         expected.extend(
             notes.zip(1..).map(|(text, nth)| format!("scenario.{}.note.{nth} = {text}", scenario.id)),
         );

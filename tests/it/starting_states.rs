@@ -46,7 +46,7 @@ fn every_prepared_start_can_happen() {
         assert!(!is_possible(&read_setups(impossible)[0]), "{impossible}");
     }
     let mut texts: Vec<String> = EXAMPLES.iter().map(|example| example.script.into()).collect();
-    texts.extend(SCENARIOS.iter().chain(FIGURE_8_ENDINGS).map(|scenario| scenario.script.into()));
+    texts.extend(SCENARIOS.iter().chain(FIGURE_8_ENDINGS).map(|scenario| scenario.script().into()));
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
     for path in list_folder(&lessons).chain(list_folder(lessons.join("challenges"))) {
         texts.extend(fs::read_to_string(if path.is_dir() { path.join("lesson.md") } else { path }));

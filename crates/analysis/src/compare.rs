@@ -6,7 +6,7 @@ mod contrast;
 mod counts;
 
 use crate::raft::Time;
-use crate::recording::{Player, Recording};
+use crate::recording::{Bound, Player, Recording};
 use crate::sim::event::Event;
 use crate::sim::statement::{Refused, Statement};
 use crate::words;
@@ -45,108 +45,110 @@ pub struct Difference {
     pub events: [Option<(Time, String)>; 2],
 }
 
-/// Compares two recordings, each up to its given time and for at most `max_events` events.
-///
-/// # Errors
-/// If one of them cannot be set up.
-pub fn recordings(
-    left: (&Recording, Time),
-    right: (&Recording, Time),
-    max_events: usize,
-) -> Result<Comparison, Refused> {
-    let mut comparison = Comparison::default();
-    // Simulate the common beginning only once.
-    let mut one = Player::open(left.0.clone())?;
-    let diverges_at = divergence_time(left.0, right.0).min(left.1).min(right.1);
-    let before = |player: &Player| player.next_at().is_some_and(|at| at < diverges_at);
-    while comparison.same < max_events
-        && before(&one)
-        && let Some(happened) = step(&mut one)
-    {
-        comparison.counts.iter_mut().for_each(|counts| counts.record(&happened));
-        comparison.same += 1;
-        comparison.until = happened.event.at;
-    }
-    let mut other = one.clone();
-    other.switch_recording(right.0.clone())?;
-    if let Some(event) = one.events().last() {
-        other.seek_event(event.id);
-    }
-    let rest = max_events - comparison.same;
-    compare_rest(
-        &mut comparison,
-        events_until(&mut one, left.1).take(rest),
-        events_until(&mut other, right.1).take(rest),
-    );
-    // A run with too many events ends early, and then the other is counted only as far.
-    let is_cut_short = |player: &Player, end| player.next_at().is_some_and(|at| at <= end);
-    let sides = [(one, left.1), (other, right.1)];
-    let cut_at =
-        sides.iter().filter(|(player, end)| is_cut_short(player, *end)).map(|(player, _)| player.now()).min();
-    for (side, (mut player, end)) in sides.into_iter().enumerate() {
-        player.seek(cut_at.map_or(end, |at| at.min(end)));
-        let figures = player.figures().up_to(player.now());
-        comparison.counts[side].clients = vec![figures.clients().clone()];
-        comparison.counts[side].refused_statements = figures.refused_statements;
-        comparison.refusals[side] = player.timeline().refused.clone();
-    }
-    Ok(comparison)
+/// Compares two recordings up to a time. It plays them piece by piece, so that a page needn't stand still meanwhile.
+#[derive(Clone, Debug)]
+pub struct Comparer {
+    comparison: Comparison,
+    left: Player,
+    right: RightRun,
+    end: Time,
 }
 
-/// Returns the time of the first statement that differs, or 0 if the setups differ.
-fn divergence_time(left: &Recording, right: &Recording) -> Time {
-    if left.setup != right.setup {
-        return Time(0);
+#[derive(Clone, Debug)]
+enum RightRun {
+    /// Until this time, the left run stands for both.
+    Common(Recording, Time),
+    Apart(Box<Player>),
+}
+
+impl Comparer {
+    /// Begins to compare. Each run keeps to the limit of memory, if there is one.
+    ///
+    /// # Errors
+    /// If one of the runs cannot be set up.
+    pub fn new(runs: [&Recording; 2], end: Time, memory_limit: Option<Bound>) -> Result<Comparer, Refused> {
+        let open = |run: &Recording| {
+            let mut player = Player::open(run.clone())?;
+            memory_limit.into_iter().for_each(|limit| player.set_memory_limit(limit));
+            Ok(player)
+        };
+        let [left, right] = runs;
+        let right = match left.setup == right.setup {
+            true => RightRun::Common(right.clone(), divergence_time(left, right).min(end)),
+            false => RightRun::Apart(Box::new(open(right)?)),
+        };
+        Ok(Comparer { comparison: Comparison::default(), left: open(left)?, right, end })
     }
+
+    /// Plays at most `max` events of each run. Returns whether both have ended.
+    pub fn advance(&mut self, max: u32) -> bool {
+        (0..max).any(|_| !self.step())
+    }
+
+    /// Returns how much of the time has been compared, in percent.
+    pub fn percent(&self) -> u64 {
+        (self.left.now().0.saturating_mul(100) / self.end.0.max(1)).min(100)
+    }
+
+    /// Plays what is left. Returns the result, and both runs at their end.
+    pub fn finish(mut self) -> (Comparison, [Player; 2]) {
+        while self.step() {}
+        let Comparer { mut comparison, left, right, end } = self;
+        let RightRun::Apart(right) = right else { unreachable!("the runs part before they end") };
+        let mut players = [left, *right];
+        for (side, player) in players.iter_mut().enumerate() {
+            player.seek(end);
+            let figures = player.figures().up_to(player.now());
+            comparison.counts[side].clients = vec![figures.clients().clone()];
+            comparison.counts[side].refused_statements = figures.refused_statements;
+            comparison.refusals[side] = player.timeline().refused.clone();
+        }
+        (comparison, players)
+    }
+
+    /// Plays the next event of each run. Returns `false` if neither has one.
+    fn step(&mut self) -> bool {
+        let pair = match &mut self.right {
+            RightRun::Apart(right) => [step_until(&mut self.left, self.end), step_until(right, self.end)],
+            RightRun::Common(_, until) if self.left.next_at().is_some_and(|at| at < *until) => {
+                let happened = step_until(&mut self.left, self.end);
+                [happened.clone(), happened]
+            }
+            RightRun::Common(run, _) => {
+                let mut right = self.left.clone();
+                right.switch_recording(run.clone()).expect("the set-up is the same");
+                self.left.events().last().into_iter().for_each(|event| right.seek_event(event.id));
+                self.right = RightRun::Apart(Box::new(right));
+                return true;
+            }
+        };
+        self.comparison.add(&pair) || matches!(self.right, RightRun::Common(..))
+    }
+}
+
+/// Returns the time of the first statement that differs.
+fn divergence_time(left: &Recording, right: &Recording) -> Time {
     let common = left.acts.iter().zip(right.acts.iter()).take_while(|(one, other)| one == other).count();
     let next = [left, right].into_iter().filter_map(|recording| Some(recording.acts.get(common)?.at));
     next.min().unwrap_or(Time(u64::MAX))
 }
 
-fn step(player: &mut Player) -> Option<CheckedEvent> {
-    let event = player.step().then(|| player.events().last().cloned()).flatten()?;
+/// Plays the next event, unless it comes after `end`.
+fn step_until(player: &mut Player, end: Time) -> Option<CheckedEvent> {
+    let has_stepped = player.next_at().is_some_and(|at| at <= end) && player.step();
+    let event = player.events().last().filter(|_| has_stepped)?.clone();
     let broke = player.checked().witness.violations().last().is_some_and(|last| last.event == event.id);
     Some(CheckedEvent { event, broke })
 }
 
-/// Yields the player's events up to `end`.
-fn events_until(player: &mut Player, end: Time) -> impl Iterator<Item = CheckedEvent> {
-    std::iter::from_fn(move || player.next_at().is_some_and(|at| at <= end).then(|| step(player)).flatten())
-}
-
 /// Compares two sequences of events.
 pub fn events(
-    left: impl Iterator<Item = CheckedEvent>,
-    right: impl Iterator<Item = CheckedEvent>,
-) -> Comparison {
-    let mut comparison = Comparison::default();
-    compare_rest(&mut comparison, left, right);
-    comparison
-}
-
-/// Adds the remaining events of both runs to a comparison.
-fn compare_rest(
-    comparison: &mut Comparison,
     mut left: impl Iterator<Item = CheckedEvent>,
     mut right: impl Iterator<Item = CheckedEvent>,
-) {
-    loop {
-        let pair = [left.next(), right.next()];
-        for (happened, counts) in pair.iter().zip(&mut comparison.counts) {
-            happened.iter().for_each(|happened| counts.record(happened));
-        }
-        match &pair {
-            [None, None] => return,
-            [one, other] if comparison.first.is_none() => match (one, other) {
-                (Some(one), Some(other)) if one.event == other.event => {
-                    comparison.same += 1;
-                    comparison.until = one.event.at;
-                }
-                _ => comparison.first = Some(difference(one.as_ref(), other.as_ref())),
-            },
-            _ => {}
-        }
-    }
+) -> Comparison {
+    let mut comparison = Comparison::default();
+    while comparison.add(&[left.next(), right.next()]) {}
+    comparison
 }
 
 fn difference(left: Option<&CheckedEvent>, right: Option<&CheckedEvent>) -> Difference {
@@ -162,6 +164,23 @@ fn difference(left: Option<&CheckedEvent>, right: Option<&CheckedEvent>) -> Diff
 }
 
 impl Comparison {
+    /// Adds the next event of each run. Returns `false` if neither has one.
+    fn add(&mut self, pair: &[Option<CheckedEvent>; 2]) -> bool {
+        for (happened, counts) in pair.iter().zip(&mut self.counts) {
+            happened.iter().for_each(|happened| counts.record(happened));
+        }
+        match pair {
+            [None, None] => return false,
+            _ if self.first.is_some() => {}
+            [Some(one), Some(other)] if one.event == other.event => {
+                self.same += 1;
+                self.until = one.event.at;
+            }
+            [one, other] => self.first = Some(difference(one.as_ref(), other.as_ref())),
+        }
+        true
+    }
+
     /// Describes the first difference, calling the runs by `names`.
     pub fn sentence(&self, names: [&str; 2]) -> String {
         let Some(first) = &self.first else {
@@ -220,6 +239,10 @@ mod tests {
     use crate::script::Line;
     use crate::sim::statement::{Setup, Statement};
 
+    fn recordings(runs: [&Recording; 2], end: Time) -> Comparison {
+        Comparer::new(runs, end, None).unwrap().finish().0
+    }
+
     /// Records these statements half a second apart. Returns the recording and its end.
     fn record_lines(lines: &[&str]) -> (Recording, Time) {
         let mut player = Player::new(Setup::default()).unwrap();
@@ -233,7 +256,7 @@ mod tests {
 
     fn compare(left: &[&str], right: &[&str]) -> Comparison {
         let (left, right) = (record_lines(left), record_lines(right));
-        recordings((&left.0, left.1), (&right.0, right.1), 100_000).unwrap()
+        recordings([&left.0, &right.0], left.1.max(right.1))
     }
 
     fn find_row(comparison: &Comparison, label: &str) -> [String; 2] {
@@ -262,7 +285,7 @@ mod tests {
         let mut slow = player.recording().clone();
         slow.setup.settings.server.election_timeout =
             (crate::raft::Micros(1_000_000), crate::raft::Micros(2_000_000));
-        let found = recordings((player.recording(), player.now()), (&slow, player.now()), 100_000).unwrap();
+        let found = recordings([player.recording(), &slow], player.now());
         assert_eq!(find_row(&found, "operations refused"), ["0", "1"]);
         assert_eq!(find_row(&found, "commands not run"), ["0", "1"]);
         assert_eq!(found.warn_of_refusals(0), None);
@@ -313,14 +336,14 @@ mod tests {
                 panic!("{setting}")
             };
             other.setup.settings.set_all(&set).unwrap();
-            let found = recordings((&own, end), (&other, end), 100_000).unwrap();
+            let found = recordings([&own, &other], end);
             let Some(Difference { events: [one, other], .. }) = found.first else { continue };
             assert_ne!(one, other, "{setting}");
         }
         let (own, end) = record_lines(&lines);
         let mut other = own.clone();
         other.setup.rules.break_rule(Rule::PersistVote);
-        let found = recordings((&own, end), (&other, end), 100_000).unwrap();
+        let found = recordings([&own, &other], end);
         let [one, other] = found.first.unwrap().events;
         assert_ne!(one, other);
     }

@@ -40,6 +40,17 @@ use crate::words::language::phrase;
 /// The room after the playhead in a History, in SVG units, for the labels of the latest events.
 const MARGIN_AFTER_PLAYHEAD: i32 = 120;
 
+/// Draws how far the two runs have been played, and the button that gives up.
+pub(crate) fn progress(percent: u64, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="comparing">
+            <h2 id="dialog-title">{ phrase!("compare.progress").text() }</h2>
+            <progress max="100" value={percent.to_string()} aria-labelledby="dialog-title" />
+            { button("btn", phrase!("time.stop").text(), Action::Escape, send) }
+        </div>
+    }
+}
+
 /// Renders the dialog's content.
 pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
     let Some(beside) = beside else { return html! {} };

@@ -116,6 +116,9 @@ fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) 
                 send,
             ),
         ),
+        Overlay::Comparison if let Some(percent) = page.run().and_then(|run| run.comparison_progress()) => {
+            return compare_runs::progress(percent, send);
+        }
         Overlay::Comparison => {
             return html! { <>{ header::over_comparison(page, send) }{ compare_runs::view(page.comparison_shown(), send) }</> };
         }

@@ -276,7 +276,7 @@ fn a_client_wait_is_blamed_on_a_crash_an_isolated_leader_or_a_slow_disk() {
 #[test]
 fn a_stale_read_is_blamed_on_local_reads() {
     let stale =
-        Run::from_script(crate::examples::scenarios::Scenario::find_by_id("stale-read").unwrap().script);
+        Run::from_script(crate::examples::scenarios::Scenario::find_by_id("stale-read").unwrap().script());
     let explained = stale.trouble().expect("an invariant is broken");
     assert_eq!(explained.root_cause, RootCause::LocalReads);
     assert_eq!(

@@ -4,11 +4,13 @@ use std::rc::Rc;
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
-use crate::compare::Comparison;
+use crate::compare::{Comparer, Comparison};
+use crate::model::queue::Queue;
 use crate::model::segment::Segment;
 use crate::model::time::stop_search::StopSearch;
 use crate::raft::Time;
 use crate::recording::Player;
+use crate::stored::comparison::ComparisonBookmark;
 use crate::story::turning::stops::Position;
 
 /// Two runs that are shown at the same time.
@@ -25,6 +27,8 @@ pub struct RunComparison {
     /// The shared playhead.
     pub at: Time,
     pub comparison: Comparison,
+    /// The results of a "what if", while they are being counted; `None` otherwise.
+    pub recount: Option<Box<Comparer>>,
     /// What is shown of the runs.
     pub view: ComparedView,
     /// Where the runs wait, or where they last waited.
@@ -49,6 +53,20 @@ pub struct RunComparison {
     pub pressed: Option<Pressed>,
     /// Why both runs refused the latest action; empty if they didn't.
     pub refusal: String,
+}
+
+/// Two runs that are being played to their end, after which they are shown.
+#[derive(Clone, Debug)]
+pub struct PendingComparison {
+    pub comparer: Comparer,
+    pub names: [String; 2],
+    /// The commands that wait in each run.
+    pub queues: [Queue; 2],
+    pub other: OtherRun,
+    pub end: Time,
+    pub until: Time,
+    /// Where the comparison opens; `None` for its first difference.
+    pub bookmark: Option<ComparisonBookmark>,
 }
 
 /// The visitor's changes to both compared runs. They never reach the open run.

@@ -8,10 +8,13 @@ pub mod what_if;
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use crate::compare;
+use crate::compare::Comparer;
 use crate::model::activity::Role;
-use crate::model::compare_runs::{CompareAction, ComparedStop, ComparedView, OtherRun, RunComparison};
+use crate::model::compare_runs::{
+    CompareAction, ComparedStop, ComparedView, OtherRun, PendingComparison, RunComparison,
+};
 use crate::model::context::Context;
+use crate::model::job::{self, EVENTS_PER_BATCH, Job, MIN_FIRST_EVENTS};
 use crate::model::layout::Picture;
 use crate::model::page::RunPage;
 use crate::model::queue::Queue;
@@ -24,11 +27,10 @@ use crate::recording::Recording;
 use crate::script::{self, Line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
+use crate::stored::comparison::ComparisonBookmark;
 use crate::words::language::{Phrase, Slot, phrase};
 
 pub(crate) use crate::run::compare_runs::clock::steer;
-
-const MAX_COMPARED_EVENTS: usize = 300_000;
 
 /// How far simulated runs are at least played beyond their last statement, so that its effect can be compared.
 const MIN_AFTERMATH: Micros = Micros::millis(1_000);
@@ -42,18 +44,61 @@ pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: CompareAction) 
             return run.run_comparison.iter_mut().for_each(|both| Rc::make_mut(both).move_playhead(&msg));
         }
     };
-    match compare(&cx.page(run, role), other) {
-        Ok(Some(both)) => show(run, cx, both),
-        Ok(None) => {}
-        Err(why) => run.comparison_error = why,
+    run.comparison_error = begin(run, role, cx, other, None).err().unwrap_or_default();
+}
+
+/// Begins to compare the open run with another. Does nothing if there is no such branch.
+fn begin(
+    run: &mut Run,
+    role: &Role,
+    cx: &mut Context,
+    other: OtherRun,
+    bookmark: Option<ComparisonBookmark>,
+) -> Result<(), String> {
+    let Some([own, second]) = find_runs(run, &other)? else { return Ok(()) };
+    let runs = [&own.recording, &second.recording];
+    let last_statement =
+        runs.iter().flat_map(|run| run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
+    let latest = own.latest.max(second.latest);
+    let until = match own.recording.is_real() {
+        true => own.latest.min(second.latest),
+        false => latest.max(last_statement + MIN_AFTERMATH),
+    };
+    let pending = PendingComparison {
+        comparer: Comparer::new(runs, until, run.player.bound()).map_err(|why| why.to_string())?,
+        names: [own.name, second.name],
+        queues: [own.queue, second.queue],
+        other,
+        end: latest.max(until),
+        until,
+        bookmark,
+    };
+    run.playback.pause(Pause::Waiting);
+    run.run_comparison = None;
+    cx.screen.dialog = Some(Dialog::Comparison);
+    play_slice(run, role, cx, Box::new(pending), MIN_FIRST_EVENTS);
+    Ok(())
+}
+
+/// Does one frame's part of the comparison that is under way.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn run_slice(run: &mut Run, role: &Role, cx: &mut Context) {
+    if let Some(Job::Compare(pending)) = run.job.take() {
+        play_slice(run, role, cx, pending, EVENTS_PER_BATCH);
     }
 }
 
-fn show(run: &mut Run, cx: &mut Context, both: RunComparison) {
-    run.playback.pause(Pause::Waiting);
-    run.run_comparison = Some(Rc::new(both));
-    run.comparison_error.clear();
-    cx.screen.dialog = Some(Dialog::Comparison);
+fn play_slice(
+    run: &mut Run,
+    role: &Role,
+    cx: &Context,
+    mut pending: Box<PendingComparison>,
+    min_events: u32,
+) {
+    match job::play_slice(run.stopwatch, min_events, &mut |max| pending.comparer.advance(max)) {
+        true => run.run_comparison = Some(Rc::new(finish(&cx.page(run, role), *pending))),
+        false => run.job = Some(Job::Compare(pending)),
+    }
 }
 
 /// Returns whether a line is a setting, a rule or a seed that this release knows.
@@ -191,40 +236,27 @@ fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, St
     }
 }
 
-/// Compares the open run with another, and goes to their first difference. Returns `None` if there is no such branch.
-fn compare(page: &RunPage, other: OtherRun) -> Result<Option<RunComparison>, String> {
-    let Some([own, second]) = find_runs(page.run, &other)? else { return Ok(None) };
-    let ComparedRun { name: own_name, recording: own, latest: own_latest, queue: own_queue } = own;
-    let ComparedRun { name, recording: run, latest, queue } = second;
-    let last_statement = own.acts.iter().chain(run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
-    let until = match own.is_real() {
-        true => own_latest.min(latest),
-        false => own_latest.max(latest).max(last_statement + MIN_AFTERMATH),
-    };
-    let mut comparison = compare::recordings((&own, until), (&run, until), MAX_COMPARED_EVENTS)
-        .map_err(|why| why.to_string())?;
-    for (counts, queue) in comparison.counts.iter_mut().zip([own_queue, queue]) {
+/// Returns the comparison of two runs that have been played, at its bookmark or else at their first difference.
+fn finish(page: &RunPage, pending: PendingComparison) -> RunComparison {
+    let PendingComparison { comparer, names, queues, other, end, until, bookmark } = pending;
+    let (mut comparison, players) = comparer.finish();
+    for (counts, queue) in comparison.counts.iter_mut().zip(queues) {
         // A comparison sends no waiting command. It counts one only where the page couldn't have sent it either.
         for record in counts.clients.iter_mut().filter(|record| record.is_down()) {
             queue.commands().for_each(|waiting| record.add_unsent(&waiting.statement, waiting.entered_at));
         }
     }
-    let modified = [&own, &run].map(broken_rules_label);
-    let mut players = [page.run.player.clone(), page.run.player.clone()];
-    for (player, run) in players.iter_mut().zip([own, run]) {
-        if *player.recording() != run {
-            player.switch_recording(run).map_err(|why| why.to_string())?;
-        }
-    }
+    let modified = players.each_ref().map(|player| broken_rules_label(player.recording()));
     let at = comparison.first.as_ref().map_or(page.run.now, |first| first.at);
     let mut both = RunComparison {
-        names: [own_name, name],
+        names,
         players,
         other,
-        end: own_latest.max(latest).max(until),
+        end,
         until,
         at,
         comparison,
+        recount: None,
         view: match page.layout().picture {
             Picture::History => ComparedView::Histories,
             Picture::Chart => ComparedView::Results,
@@ -245,7 +277,8 @@ fn compare(page: &RunPage, other: OtherRun) -> Result<Option<RunComparison>, Str
     // The end of that time would be after its captions.
     let caption = captions::find_first_at(&both.players[0], at);
     both.arrive(caption.map_or(ComparedStop::at(at), ComparedStop::Caption));
-    Ok(Some(both))
+    bookmark.iter().for_each(|bookmark| bookmark::go_to(&mut both, bookmark));
+    both
 }
 
 /// Returns a label naming the rules that are off at any point in the run.

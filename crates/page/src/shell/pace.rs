@@ -29,7 +29,7 @@ impl RunPage<'_> {
     /// Returns whether there is work for each frame even while paused.
     fn is_busy(&self) -> bool {
         self.run.job.is_some()
-            || self.comparison_shown().is_some_and(|it| it.is_moving())
+            || self.comparison_shown().is_some_and(|it| it.is_moving() || it.recount.is_some())
             || event_list::is_scanning(self)
     }
 

@@ -33,7 +33,7 @@ pub fn open(model: &mut Model, id: &str) -> bool {
         return false;
     };
     let has_opened = sharing::admits(model, &Action::Open(OpenAction::Scenario(scenario.id)))
-        && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
+        && open_story(model, Story::Scenario(scenario), scenario.script(), scenario_text(scenario.title));
     if has_opened {
         model.visitor.seen_scenarios.insert(id.into());
         model.with_run(|run, _, cx| {

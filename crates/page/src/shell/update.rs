@@ -22,7 +22,7 @@ use crate::model::context::Context;
 use crate::model::course::Course;
 use crate::model::event_list::EventList;
 use crate::model::input::Input;
-use crate::model::job::Job;
+use crate::model::job::{self, Job};
 use crate::model::layout::{Overlay, Tool};
 use crate::model::lesson::LessonState;
 use crate::model::msg::{Effect, Msg};
@@ -33,7 +33,7 @@ use crate::model::stage::Skip;
 use crate::model::time::playback::Pause;
 use crate::model::time::viewport::Scene;
 use crate::recording::Frame;
-use crate::run::loading;
+use crate::run::{compare_runs, loading};
 use crate::shell::lecture::playing;
 use crate::shell::live::watching;
 use crate::shell::model::{LastKey, Model};
@@ -212,6 +212,7 @@ struct RenderKey {
     /// The event of the close-up, which may change some time after that event.
     decision: Option<EventId>,
     comparison: Option<u32>,
+    comparison_progress: Option<u64>,
     chart: Option<Rc<ChartScene>>,
 }
 
@@ -239,6 +240,7 @@ impl RenderKey {
             event_list: page.run.event_list.clone(),
             comparison: page.run.run_comparison.as_ref().map(|it| it.revision),
             chart: page.run.chart.scene.clone(),
+            comparison_progress: page.run.comparison_progress(),
             decision: page.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
@@ -254,6 +256,7 @@ impl PartialEq for RenderKey {
             && self.banner == other.banner
             && self.decision == other.decision
             && self.comparison == other.comparison
+            && self.comparison_progress == other.comparison_progress
             && self.chart.as_ref().map(Rc::as_ptr) == other.chart.as_ref().map(Rc::as_ptr)
             && self.lesson.as_ref().map(Rc::as_ptr) == other.lesson.as_ref().map(Rc::as_ptr)
             && Rc::ptr_eq(&self.course, &other.course)
@@ -338,12 +341,16 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
     }
 
     if cx.page(run, role).comparison_shown().is_some() {
-        run.run_comparison.iter_mut().for_each(|both| Rc::make_mut(both).advance(wall, &run.playback));
+        if let Some(both) = run.run_comparison.as_mut().map(Rc::make_mut) {
+            both.advance(wall, &run.playback);
+            job::play_slice(run.stopwatch, 0, &mut |max| both.continue_recount(max));
+        }
         return false;
     }
     if let Some(job) = &run.job {
         match *job {
             Job::FindStop(_) => story::waiting_press::repeat(run, role, cx),
+            Job::Compare(_) => compare_runs::run_slice(run, role, cx),
             Job::Skip(_) => stage::skip::run_slice(run, role, cx),
             Job::Seek(goal) => run.continue_seek(goal),
             Job::Script { seek: Some(goal) } => {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::facts;
-use crate::model::job::Job;
+use crate::model::job::{self, EVENTS_PER_BATCH, Job, MAX_SLICE_EVENTS, MIN_FIRST_EVENTS};
 use crate::model::last_statement::last_event_id;
 use crate::model::place::SeekTarget;
 use crate::model::run::Run;
@@ -27,19 +27,6 @@ pub(crate) const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
 /// How far past the end of the run to search for a turning point.
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
 const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
-
-/// The real time after which a seek goes on in the next frame.
-const MAX_SLICE_MILLIS: f64 = 50.0;
-
-/// The events between two looks at the stopwatch.
-const EVENTS_PER_BATCH: u32 = 64;
-
-/// The events that a new seek plays even on a slow device. They reach from one keyframe to the next, and through any step of a
-/// lesson, so such seeks end at once everywhere.
-const MIN_FIRST_EVENTS: u32 = 3_000;
-
-/// The events that are played in one go at most, whatever the stopwatch says. Lower in tests, which are not optimized.
-const MAX_SYNCHRONOUS_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
 
 const MAX_SHOWN_LOSSES: usize = 12;
 /// Except in real time, a lost message is shown until `MAX_LOSS_AGE` has passed or `MAX_LOSS_EVENTS` events have
@@ -95,7 +82,7 @@ impl Run {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn complete_seek(&mut self) {
         if let Some(goal) = self.seek_target() {
-            let has_arrived = self.player.seek_towards(goal.at, MAX_SYNCHRONOUS_EVENTS);
+            let has_arrived = self.player.seek_towards(goal.at, MAX_SLICE_EVENTS);
             self.end_slice(goal, has_arrived);
             self.sync();
         }
@@ -103,14 +90,7 @@ impl Run {
 
     /// Plays `min_events` towards `goal`, and more while the slice's time lasts. Returns whether the player has arrived.
     fn play_slice(&mut self, goal: Time, min_events: u32) -> bool {
-        let deadline = (self.stopwatch)() + MAX_SLICE_MILLIS;
-        let mut has_arrived = self.player.seek_towards(goal, min_events);
-        let mut played = min_events;
-        while !has_arrived && played < MAX_SYNCHRONOUS_EVENTS && (self.stopwatch)() < deadline {
-            has_arrived = self.player.seek_towards(goal, EVENTS_PER_BATCH);
-            played += EVENTS_PER_BATCH;
-        }
-        has_arrived
+        job::play_slice(self.stopwatch, min_events, &mut |max| self.player.seek_towards(goal, max))
     }
 
     fn end_slice(&mut self, goal: Moment, has_arrived: bool) {

@@ -11,6 +11,7 @@ use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
 use crate::model::activity::Role;
 use crate::model::compare_runs::RunComparison;
 use crate::model::context::Context;
+use crate::model::job::Job;
 use crate::model::layout::{Layout, LibraryTab, Narrator, Overlay, Picture, SurfaceKind, Tool};
 use crate::model::lesson::{LessonAction, LessonState};
 use crate::model::msg::Effect;
@@ -117,6 +118,13 @@ pub fn sync(run: &mut Run, screen: &mut Screen) {
         run.explanation = None;
         run.selection.take_if(|it| matches!(it, Selection::Event(_)));
         run.playback.lift(Pause::Why);
+    }
+    // A comparison that is being played and its dialog end together.
+    let is_comparing = screen.dialog == Some(Dialog::Comparison);
+    match run.job {
+        Some(Job::Compare(_)) if !is_comparing => run.job = None,
+        Some(Job::Compare(_)) => {}
+        _ => _ = screen.dialog.take_if(|_| is_comparing && run.run_comparison.is_none()),
     }
     if run.stage.log_editor.is_none() {
         screen.close_if_open(Tool::Editor);

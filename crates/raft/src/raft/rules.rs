@@ -42,6 +42,9 @@ macro_rules! rules {
             breaks: $breaks,
             shipped: $shipped,
         },)*];
+
+        /// The rules with their ids. A program that needs no more of them is spared their texts.
+        const IDS: &[(Rule, &str)] = &[$((Rule::$rule, $id),)*];
     };
 }
 
@@ -260,12 +263,12 @@ impl Rule {
 
     /// Returns its name in scripts and on the screen.
     pub fn id(self) -> &'static str {
-        self.info().id
+        IDS[self as usize].1
     }
 
     /// Returns the rule of that name.
     pub fn named(id: &str) -> Option<Rule> {
-        RULES.iter().find(|info| info.id == id).map(|info| info.rule)
+        IDS.iter().find(|(_, known)| *known == id).map(|(rule, _)| *rule)
     }
 }
 
@@ -305,7 +308,7 @@ impl Rules {
 
     /// Returns the rules that are off, in reading order.
     pub fn broken(self) -> impl Iterator<Item = Rule> {
-        RULES.iter().map(|info| info.rule).filter(move |rule| !self.keep(*rule))
+        IDS.iter().map(|(rule, _)| *rule).filter(move |rule| !self.keep(*rule))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Scenarios: short scripted demonstrations. The notes in a script mark its key moments, where playback can pause and
 //! between which a presenter can jump.
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug)]
 pub struct Scenario {
     /// Its name in links; it never changes.
     pub id: &'static str,
@@ -12,9 +12,17 @@ pub struct Scenario {
     pub what_to_watch: &'static str,
     /// The slow-motion factor, chosen so that playback takes a minute and a half at most.
     pub slowdown: u32,
-    /// The run, with a note at each turning point.
-    pub script: &'static str,
+    /// Returns the script. Behind a function, the text isn't among the data that a first visit loads with this table.
+    get_script: fn() -> &'static str,
 }
+
+impl PartialEq for Scenario {
+    fn eq(&self, other: &Scenario) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for Scenario {}
 
 /// All scenarios, starting with the best introduction.
 pub const SCENARIOS: &[Scenario] = &[
@@ -24,7 +32,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "The leader crashes, and nobody tells the others.",
         what_to_watch: "Watch who takes over, and whether x is still there.",
         slowdown: 30,
-        script: include_str!("scenarios/crash.raft"),
+        get_script: || include_str!("scenarios/crash.raft"),
     },
     Scenario {
         id: "split-brain",
@@ -32,7 +40,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "The network splits, and both sides have a leader.",
         what_to_watch: "Watch which of the two can save.",
         slowdown: 30,
-        script: include_str!("scenarios/split-brain.raft"),
+        get_script: || include_str!("scenarios/split-brain.raft"),
     },
     Scenario {
         id: "six-hour-outage",
@@ -40,7 +48,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "One link fails, and no leader keeps the job.",
         what_to_watch: "Watch the crown, and the client that waits.",
         slowdown: 30,
-        script: include_str!("scenarios/six-hour-outage.raft"),
+        get_script: || include_str!("scenarios/six-hour-outage.raft"),
     },
     Scenario {
         id: "stale-read",
@@ -48,7 +56,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "A replaced leader has not noticed yet.",
         what_to_watch: "Watch what it tells a reader.",
         slowdown: 30,
-        script: include_str!("scenarios/stale-read.raft"),
+        get_script: || include_str!("scenarios/stale-read.raft"),
     },
     Scenario {
         id: "slow-disk",
@@ -56,7 +64,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "The leader is healthy, but its disk hangs.",
         what_to_watch: "Watch who takes its place.",
         slowdown: 30,
-        script: include_str!("scenarios/slow-disk.raft"),
+        get_script: || include_str!("scenarios/slow-disk.raft"),
     },
     Scenario {
         id: "regions",
@@ -64,7 +72,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "Five servers are far apart, and one region fails.",
         what_to_watch: "Watch how long a write takes.",
         slowdown: 30,
-        script: include_str!("scenarios/regions.raft"),
+        get_script: || include_str!("scenarios/regions.raft"),
     },
     Scenario {
         id: "expired-lock",
@@ -72,7 +80,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "A lock's holder stalls, and writes too late.",
         what_to_watch: "Watch whose report stays.",
         slowdown: 10,
-        script: include_str!("scenarios/expired-lock.raft"),
+        get_script: || include_str!("scenarios/expired-lock.raft"),
     },
     Scenario {
         id: "rolling-restart",
@@ -80,7 +88,7 @@ pub const SCENARIOS: &[Scenario] = &[
         text: "Each server restarts in turn, first without a handover.",
         what_to_watch: "Watch how long the clients wait.",
         slowdown: 1,
-        script: include_str!("scenarios/rolling-restart.raft"),
+        get_script: || include_str!("scenarios/rolling-restart.raft"),
     },
     FIGURE_8,
 ];
@@ -91,7 +99,9 @@ const FIGURE_8: Scenario = Scenario {
     text: "Three of five servers have a copy, and it still gets lost.",
     what_to_watch: "Watch whether a leader counts it as saved.",
     slowdown: 30,
-    script: concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-d.raft")),
+    get_script: || {
+        concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-d.raft"))
+    },
 };
 
 /// Two scenarios for Figure 8 of the paper: one ends with the figure's step (d), the other with its step (e). Only the
@@ -102,12 +112,19 @@ pub const FIGURE_8_ENDINGS: &[Scenario; 2] = &[
         id: "figure-8-e",
         title: "Copied, and kept (Figure 8)",
         text: "The same beginning, but a newer entry reaches three servers in time.",
-        script: concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-e.raft")),
+        get_script: || {
+            concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-e.raft"))
+        },
         ..FIGURE_8
     },
 ];
 
 impl Scenario {
+    /// Returns the run, with a note at each turning point.
+    pub fn script(&self) -> &'static str {
+        (self.get_script)()
+    }
+
     /// Returns the URL fragment that opens the scenario.
     pub fn fragment(&self) -> String {
         format!("#scenario={}", self.id)
@@ -152,7 +169,7 @@ mod tests {
     fn play(scenario: &Scenario) -> EventLog {
         let title = scenario.title;
         let script =
-            Script::parse(scenario.script).unwrap_or_else(|error| panic!("{}", error.explain(title)));
+            Script::parse(scenario.script()).unwrap_or_else(|error| panic!("{}", error.explain(title)));
         let mut diary = EventLog::default();
         let report = run(&script, &mut diary);
         let faults: Vec<String> = report.failures.iter().map(|failure| failure.explain(title)).collect();
@@ -167,14 +184,14 @@ mod tests {
         for scenario in SCENARIOS.iter().chain(&FIGURE_8_ENDINGS[1..]) {
             let diary = play(scenario);
             assert!(diary.notes.len() >= 3, "{}: {:?}", scenario.title, diary.notes);
-            assert!(scenario.script.contains("\n# Source: "), "{}", scenario.title);
+            assert!(scenario.script().contains("\n# Source: "), "{}", scenario.title);
             assert_eq!(Scenario::find_by_id(scenario.id), Some(scenario));
         }
     }
 
     /// Runs a scenario up to the line that starts with `end`, without `setting`, and then the lines of `ending`.
     fn check_without(id: &str, setting: &str, end: &str, ending: &str) {
-        let script = Scenario::find_by_id(id).expect("it is there").script;
+        let script = Scenario::find_by_id(id).expect("it is there").script();
         let (beginning, _) = script.split_once(&format!("\n{end}")).expect("it has that line");
         assert!(beginning.contains(setting), "{id}");
         let script = Script::parse(&format!("{}\n{ending}", beginning.replace(setting, ""))).unwrap();
@@ -201,7 +218,7 @@ mod tests {
 
     #[test]
     fn only_the_restart_without_a_handover_lets_a_client_wait_for_long() {
-        let script = Scenario::find_by_id("rolling-restart").expect("it is there").script;
+        let script = Scenario::find_by_id("rolling-restart").expect("it is there").script();
         let (recording, end) = Recording::of_text(script).unwrap();
         let second = recording.acts.iter().filter(|act| act.statement.starts_schedule()).nth(1).unwrap().at;
         let mut player = Player::open(recording).unwrap();

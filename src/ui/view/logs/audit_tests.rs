@@ -8,7 +8,7 @@ use crate::story::audit::{check_pictures, play_without_rule};
 #[test]
 fn the_picture_is_true_in_every_scenario() {
     for scenario in SCENARIOS.iter().chain(FIGURE_8_ENDINGS) {
-        let (recording, end) = Recording::of_text(scenario.script).unwrap();
+        let (recording, end) = Recording::of_text(scenario.script()).unwrap();
         let mut player = Player::open(recording).unwrap();
         player.seek(end);
         assert_eq!(check_pictures(&player), Ok(()), "{}", scenario.id);

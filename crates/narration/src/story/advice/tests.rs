@@ -202,7 +202,7 @@ fn a_stale_read_at_a_cut_off_server_is_explained_by_the_cut() {
 
 #[test]
 fn an_older_entry_on_a_majority_is_explained_before_a_waiting_client() {
-    let script = crate::examples::scenarios::Scenario::find_by_id("figure-8").unwrap().script;
+    let script = crate::examples::scenarios::Scenario::find_by_id("figure-8").unwrap().script();
     let until_c = script.lines().take_while(|line| !line.starts_with("note \"(c)"));
     let is_played = |line: &&str| !["#", "cluster", "expect", "note"].iter().any(|it| line.starts_with(it));
     // The fixture can't wait for a condition, so wait for as long as the write takes to arrive.

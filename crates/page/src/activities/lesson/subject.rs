@@ -39,7 +39,7 @@ pub fn of(page: &Page) -> Subject {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_story(page: &RunPage, story: Story) -> Subject {
     let script = match story {
-        Story::Scenario(scenario) => scenario.script,
+        Story::Scenario(scenario) => scenario.script(),
         Story::Situation(example) => example.script,
         Story::Mistake(_) | Story::Solution | Story::Demo => &page.run.branches.unknown_comments,
     };

@@ -25,9 +25,12 @@ pub fn write(both: &RunComparison) -> ComparisonBookmark {
 /// opens. If the stop doesn't exist, the comparison opens where a new one would.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn restore(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &ComparisonBookmark) {
-    let Ok(Some(mut both)) = super::compare(&cx.page(run, role), bookmark.other.clone().into()) else {
-        return;
-    };
+    // A change that this release doesn't know opens nothing either.
+    _ = super::begin(run, role, cx, bookmark.other.clone().into(), Some(bookmark.clone()));
+}
+
+/// Gives a new comparison the bookmark's view, "what if" and stop.
+pub(super) fn go_to(both: &mut RunComparison, bookmark: &ComparisonBookmark) {
     both.view = bookmark.view.into();
     if let Some((left_at, actions)) = &bookmark.what_if {
         both.arrive(left_at.clone().into());
@@ -36,5 +39,4 @@ pub fn restore(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Comparis
         }
     }
     both.arrive(bookmark.stop.clone().into());
-    super::show(run, cx, both);
 }

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use super::{MAX_COMPARED_EVENTS, broken_rules_label};
+use super::broken_rules_label;
 use crate::base::direction::Direction;
-use crate::compare;
+use crate::compare::Comparer;
 use crate::model::compare_runs::{ComparedAction, ComparedStop, RunComparison, WhatIf};
+use crate::model::job::MIN_FIRST_EVENTS;
 use crate::model::time::stop_search::find_end_of_repeats;
 use crate::raft::Time;
 use crate::recording::Player;
@@ -117,12 +118,19 @@ impl RunComparison {
         let runs = self.players.each_ref().map(Player::recording);
         self.modified = runs.map(broken_rules_label);
         // Only a set-up can be refused, and both set-ups were accepted when the comparison opened.
-        if let Ok(comparison) =
-            compare::recordings((runs[0], self.end), (runs[1], self.end), MAX_COMPARED_EVENTS)
-        {
-            self.comparison = comparison;
+        self.recount = Comparer::new(runs, self.end, self.players[0].bound()).ok().map(Box::new);
+        self.continue_recount(MIN_FIRST_EVENTS);
+    }
+
+    /// Counts at most `max` further events of a "what if". Until all are counted, the earlier results stay. Returns whether
+    /// nothing is left.
+    pub(crate) fn continue_recount(&mut self, max: u32) -> bool {
+        if let Some(comparer) = self.recount.take_if(|comparer| comparer.advance(max)) {
+            self.comparison = comparer.finish().0;
             self.until = self.end;
+            self.revision = self.revision.wrapping_add(1);
         }
+        self.recount.is_none()
     }
 }
 

@@ -21,6 +21,7 @@ use crate::model::notice::Notice;
 use crate::model::page::{ActivityRef, Page};
 use crate::model::plan;
 use crate::model::run::Run;
+use crate::model::screen::Dialog;
 use crate::model::storage::Request;
 use crate::raft::Time;
 use crate::recording::link::locks::Lock;
@@ -276,7 +277,7 @@ fn enter(model: &mut Model, direction: Direction) {
         let other = OtherRun::from_change(&change).into();
         let comparison = ComparisonBookmark { other, stop, view: StoredView::Rings, what_if: None };
         model.with_run(|run, role, cx| compare_runs::bookmark::restore(run, role, cx, &comparison));
-        if model.page().comparison_shown().is_none()
+        if model.place.screen.dialog != Some(Dialog::Comparison)
             && matches!(comparison.other, StoredOtherRun::Branches(..))
         {
             model.place.screen.notice =

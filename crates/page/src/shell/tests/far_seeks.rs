@@ -3,8 +3,10 @@
 use std::cell::Cell;
 
 use super::{new_model, statements};
-use crate::model::action::{Command, TimeAction};
+use crate::diagram::Level;
+use crate::model::action::{Action, Command, HistoryAction, TimeAction};
 use crate::model::branches::BranchAction;
+use crate::model::compare_runs::CompareAction;
 use crate::model::msg::Msg;
 use crate::raft::Time;
 use crate::shell::model::Model;
@@ -15,7 +17,7 @@ thread_local! {
 }
 
 /// The time that each test runs, in which five idle servers have more events than one slice plays.
-const FAR: Time = Time(90_000_000);
+const FAR: Time = Time(30_000_000);
 
 fn open_slow_page() -> Model {
     let mut model = new_model();
@@ -41,7 +43,7 @@ fn list_times(model: &Model) -> Vec<Time> {
 
 #[test]
 fn lines_after_a_far_run_wait_for_its_end() {
-    for texts in [&["kill S4; run 90s; kill S5"][..], &["kill S4", "run 90s", "kill S5"]] {
+    for texts in [&["kill S4; run 30s; kill S5"][..], &["kill S4", "run 30s", "kill S5"]] {
         let mut model = open_slow_page();
         texts.iter().for_each(|text| enter(&mut model, text));
         assert!(model.run().is_seeking_far());
@@ -57,7 +59,7 @@ fn lines_after_a_far_run_wait_for_its_end() {
 #[test]
 fn stop_puts_the_waiting_lines_back_into_the_field() {
     let mut model = open_slow_page();
-    enter(&mut model, "run 90s; kill S5");
+    enter(&mut model, "run 30s; kill S5");
     enter(&mut model, "kill S4");
     update(&mut model, TimeAction::PlayOrPause);
     assert!(model.run().job.is_none() && !model.run().playback.playing && model.run().now < FAR);
@@ -68,9 +70,45 @@ fn stop_puts_the_waiting_lines_back_into_the_field() {
 #[test]
 fn a_refused_line_after_a_far_run_keeps_the_run_and_the_rest() {
     let mut model = open_slow_page();
-    enter(&mut model, "kill S4; run 90s; resume S5; kill S3");
+    enter(&mut model, "kill S4; run 30s; resume S5; kill S3");
     arrive(&mut model);
     assert_eq!((statements(&model), model.run().now), (vec!["kill S4".to_string()], FAR));
     assert_eq!(model.place.screen.field.input, "resume S5\nkill S3");
     assert!(model.run().stage.mistake.as_ref().unwrap().reason.contains("S5"));
+}
+
+#[test]
+fn a_long_comparison_shows_its_progress_and_can_be_stopped() {
+    let mut model = open_slow_page();
+    enter(&mut model, "run 30s");
+    arrive(&mut model);
+    let compare = CompareAction::With("set prevote=on".into());
+    update(&mut model, compare.clone());
+    let percent = model.run().comparison_progress().unwrap();
+    update(&mut model, Msg::Frame(16_000.0));
+    assert!(percent > 0 && model.run().comparison_progress() > Some(percent));
+    update(&mut model, Action::Escape);
+    assert!(model.run().job.is_none() && model.place.screen.dialog.is_none());
+
+    update(&mut model, compare);
+    arrive(&mut model);
+    let both = model.page().comparison_shown().unwrap();
+    assert_eq!(both.players.each_ref().map(|player| player.timeline().until()), [FAR; 2]);
+}
+
+#[test]
+fn the_history_of_a_long_run_can_show_all_of_it() {
+    let mut model = open_slow_page();
+    enter(&mut model, "run 30s; kill leader; partition S1 S2; run 30s");
+    arrive(&mut model);
+    update(&mut model, Action::History(HistoryAction::Whole));
+    let run = model.run();
+    assert!(run.viewport.level == Level::Terms && run.viewport.shows_whole_run(&run.player));
+    let figure = run.viewport.figure().unwrap();
+    let [start, middle, end] =
+        [0, 1, 2].map(|nth| figure.position(run.player.timeline().last(), Time(nth * FAR.0)));
+    assert!(
+        (end - middle).abs_diff(middle - start) <= 1 && end > run.viewport.room.length / 2,
+        "time is to scale"
+    );
 }

@@ -80,6 +80,7 @@ fn playing_or_seeking_cancels_a_search() {
 fn a_comparison_crosses_a_long_wait_too() {
     let mut model = before_a_long_wait();
     update(&mut model, CompareAction::With("seed 7".into()));
+    wait(&mut model);
     update(&mut model, CompareAction::Seek(Time(40_000_000)));
     update(&mut model, NEXT);
     assert!(model.page().needs_frames());

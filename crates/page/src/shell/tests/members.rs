@@ -175,6 +175,7 @@ fn a_change_keeps_its_answer_in_a_long_run_that_is_opened_again() {
     let mut model = super::commands::paused_cluster(3, true);
     for line in ["add S4", "set heartbeat=5ms", "run 9s", "run 9s"] {
         super::stage::enter(&mut model, line);
+        super::watch(&mut model, 1);
     }
     let mut reopened = super::script_runner::opened(&saved_run::write(model.run()));
     super::watch(&mut reopened, 1);

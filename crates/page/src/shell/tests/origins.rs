@@ -7,6 +7,7 @@ use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction};
 use crate::model::branches::BranchAction;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
+use crate::model::time::playback;
 use crate::recording::{Bound, CORE, DigestTrail, Origin};
 use crate::run::saved_run;
 
@@ -98,8 +99,10 @@ fn the_warning_about_memory_outlasts_the_lines_that_took_it() {
         .set_memory_limit(Bound { taken: || TAKEN.fetch_add(1, Ordering::Relaxed), most: 0 });
     let lines: String = (0..80).map(|number| format!("SET key{number} value\n")).collect();
     update(&mut model, Command::Typed(lines));
-    for _ in 0..100 {
-        update(&mut model, Msg::Frame(1_000_000.0));
+    model.run_mut().playback.choose_speed(playback::REAL_TIME);
+    model.run_mut().playback.play();
+    for _ in 0..200 {
+        update(&mut model, Msg::Frame(50_000.0));
     }
     assert!(model.run().player.exceeds_memory_limit());
     assert!(model.place.screen.notice.as_ref().is_some_and(|notice| notice.text.contains("MB of memory")));

@@ -121,7 +121,7 @@ fn count_missed_turns(recording: &Recording) -> usize {
 #[test]
 fn our_own_loads_miss_nothing_in_a_healthy_cluster() {
     let mut scripts = Vec::from_iter(EXAMPLES.iter().map(|it| it.script.to_string()));
-    scripts.extend(SCENARIOS.iter().map(|it| it.script.to_string()));
+    scripts.extend(SCENARIOS.iter().map(|it| it.script().to_string()));
     scripts.extend(StatementInfo::named("load").unwrap().examples[..2].iter().map(ToString::to_string));
     scripts.push("load c2".into());
     scripts.extend((0..4).map(|preset| Plan { clients: 5, preset, ..Plan::default() }.script()));

@@ -1,4 +1,4 @@
-//! Measures the page's work per frame ([`frames`]) and its memory use over half an hour ([`heap`]).
+//! Measures the page's work per frame ([`frames`]), its longest tasks ([`tasks`]), and its memory use over half an hour ([`heap`]).
 //!
 //! `cargo xtask bench-ui` builds the release page and runs this. Each row gets a fresh browser. Arguments that are URLs
 //! name other pages to measure for comparison. Other arguments select the rows whose first two columns contain them all,
@@ -7,6 +7,7 @@
 mod frames;
 mod heap;
 mod pastes;
+mod tasks;
 
 use frames::Row;
 
@@ -91,6 +92,9 @@ fn main() {
     }
     if wanted("pasted writes") {
         pastes::measure();
+    }
+    if wanted("longest tasks") {
+        tasks::measure();
     }
     if wanted("memory") {
         println!("\nWhat is kept of a run with one client, by minutes of playing.\n");

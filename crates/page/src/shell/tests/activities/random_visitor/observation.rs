@@ -91,6 +91,7 @@ pub enum Job {
     Skip,
     Script,
     FindStop,
+    Compare,
 }
 
 impl Job {
@@ -99,6 +100,7 @@ impl Job {
             PageJob::Seek(_) => Job::Seek,
             PageJob::Skip(_) => Job::Skip,
             PageJob::FindStop(_) => Job::FindStop,
+            PageJob::Compare(_) => Job::Compare,
             PageJob::Script { .. } => Job::Script,
         })
     }
