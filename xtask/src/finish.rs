@@ -18,11 +18,22 @@ use crate::command::{built_program, command, output_of, root, run};
 use crate::minify::minify_scripts;
 use crate::page::copy;
 
-/// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
-/// are read from the linker's output and not shipped.
-pub(crate) fn emit_relocations(build: &mut Command) {
-    const FLAGS: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
-    build.env(FLAGS, std::env::var(FLAGS).unwrap_or_default() + " -C link-arg=--emit-relocs");
+/// The compiler's flags for a page that is split.
+const SPLITTING_FLAGS: [&str; 4] = [
+    // Splitting the data needs relocations. wasm-opt's warning about them is harmless: they are read from the linker's output
+    // and not shipped.
+    "-Clink-arg=--emit-relocs",
+    // Each function belongs to one part. LLVM inlines almost any function that has only one caller, which would carry code
+    // into that caller's part. Its bonus for such a function is fixed, so all other costs and limits are multiplied by 40.
+    "-Cllvm-args=--inline-instr-cost=200",
+    "-Cllvm-args=--inline-call-penalty=1000",
+    "-Cllvm-args=--inline-threshold=200",
+];
+
+pub(crate) fn add_splitting_flags(build: &mut Command) {
+    const VARIABLE: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
+    let given = std::env::var(VARIABLE).unwrap_or_default();
+    build.env(VARIABLE, format!("{given} {}", SPLITTING_FLAGS.join(" ")));
 }
 
 pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {

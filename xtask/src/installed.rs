@@ -128,7 +128,7 @@ pub fn test_trunk(browser: &Browser, profile: Profile) -> Outcome {
     trunk.args(["build", "--dist", TRUNK_FOLDER]);
     if profile == Profile::Release {
         // With the flags of our own release build, cargo has nothing to compile again.
-        finish::emit_relocations(trunk.arg("--release"));
+        finish::add_splitting_flags(trunk.arg("--release"));
     }
     run(&mut trunk)?;
     run(journeys::in_chromium(browser, TRUNK_FOLDER)?.arg("the_remaining_code_loads_when_idle"))

@@ -183,7 +183,7 @@ pub(crate) fn build_release_with(
     println!("xtask: Building the release page ({})", first_build_time(Profile::Release));
     let mut make = if browser.is_ok() { command(built_program("page")) } else { build_tool("page")? };
     if browser.is_ok() {
-        finish::emit_relocations(&mut make);
+        finish::add_splitting_flags(&mut make);
     }
     make.args(["make", "--release", "--to"]).arg(folder).envs(variables.iter().copied());
     run(add_wasm_opt_argument(&mut make)?)?;
