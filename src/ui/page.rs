@@ -258,8 +258,8 @@ impl Component for App {
         self.update_highlights();
         changed |= self.draw_outer_regions(is_moving);
         self.request_frame(ctx);
-        // While a script runs, the next frame may arrive before this render has finished.
-        if !changed || self.model.activity().run().is_some_and(Run::runs_script) {
+        // During a job, the next frame may arrive before this render has finished.
+        if !changed || self.run().is_some_and(|run| run.job.is_some()) {
             self.motion.move_to(self.display_time());
         }
         self.is_rendering |= changed;

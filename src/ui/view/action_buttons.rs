@@ -68,6 +68,11 @@ pub(crate) fn separate_repairs(offers: &mut [Offer; 3], cluster: &Cluster) -> Ve
     if offers[2].action == Button::Heal && sides(cluster).is_empty() {
         repairs.push(mem::replace(&mut offers[2], story::offer(cluster, Button::Split)));
     }
+    // A phone has room only for the last. Healing can't help while too few servers run.
+    let scene = story::Scene::of(cluster);
+    if scene.voters.len() - scene.down.len() < scene.majority_size() {
+        repairs.reverse();
+    }
     repairs
 }
 

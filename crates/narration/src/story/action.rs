@@ -78,8 +78,14 @@ type ButtonParts = (Phrase, Phrase, Vec<Statement>);
 fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let value = latest_value(cluster).saturating_add(1);
     let title = phrase!("story.write", value = value);
-    let tries = |id: &ServerId| scene.is_split() && uncommitted_commands(cluster, *id).next().is_none();
-    let target = scene.old_leader.filter(tries).or(scene.leader);
+    let tries = |id: &ServerId| scene.is_split() && !has_open_write(cluster, *id);
+    // The next write is for the larger side, even while that side is still choosing its leader.
+    let awaits_election = scene.is_split()
+        && scene.old_leader == scene.leader
+        && scene.majority_side.is_some()
+        && is_predictable(cluster)
+        && !cluster.is_replay();
+    let target = scene.old_leader.filter(tries).or(scene.leader.filter(|_| !awaits_election));
     let hint = match target {
         Some(target) if scene.is_split() => phrase!("story.write.split", s = target),
         Some(_) if scene.voters.len() == 1 => phrase!("story.write.alone"),
@@ -92,6 +98,13 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let at = target.filter(|_| scene.is_split() || !cluster.is_replay());
     let operation = Operation { command: write_x(value), at, how: ReadMode::AsSet, revision: None };
     (title, hint, vec![Statement::Ask { client, operation }])
+}
+
+/// Returns whether a server has a write that isn't saved, or is about to get one.
+fn has_open_write(cluster: &Cluster, server: ServerId) -> bool {
+    let mut calls = cluster.clients.values().filter_map(|client| client.open.as_ref());
+    uncommitted_commands(cluster, server).next().is_some()
+        || calls.any(|call| call.operation.at == Some(server) && !call.operation.command.reads_only())
 }
 
 /// Lets the write of a button count on from the writes to x that wait for their turn.

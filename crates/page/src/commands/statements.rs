@@ -184,10 +184,11 @@ fn announce_fork(run: &mut Run, cx: &mut Context, statement: &Statement, fork: &
         true => orders::describe_fork(run, statement),
         false => branches::describe_fork(run.now, &fork.name),
     };
-    run.print(LineContent::Remark(description.clone()));
     run.explanation = None;
     // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.
-    if !cx.surface.is_embedded {
+    if cx.surface.is_embedded {
+        run.print(LineContent::Remark(description));
+    } else {
         cx.screen.notice = Some(Notice::new(
             description,
             phrase!("message.undo").text(),

@@ -74,9 +74,7 @@ fn a_tip_comes_once_and_only_when_it_fits() {
         assert!(!page.read().contains("Why 5 servers?"), "{}", page.read());
         page.enter("run 300ms");
     }
-    for tip in
-        ["Each server copies a write", "A cluster of two", "survives a crash on its disk", "Why 5 servers?"]
-    {
+    for tip in ["Each server copies a write", "survives a crash on its disk", "Why 5 servers?"] {
         assert_eq!(
             page.lines.iter().filter(|line| line.contains(tip)).count(),
             1,

@@ -305,6 +305,21 @@ fn a_further_split_heals_nothing() {
 }
 
 #[test]
+fn the_second_write_in_a_split_is_saved_by_the_larger_side_at_any_pace() {
+    for seconds in [0, 2, 30] {
+        let mut model = settled();
+        for button in [Button::Split, Button::Write, Button::Write] {
+            update(&mut model, Command::Button(button));
+            watch(&mut model, seconds);
+        }
+        watch(&mut model, 40);
+        let replies = replies(&model);
+        assert!(replies.contains(&"SET x 1 → No answer yet.".into()), "{seconds}: {replies:?}");
+        assert!(replies.iter().any(|it| it.starts_with("SET x 2 → OK. Saved.")), "{seconds}: {replies:?}");
+    }
+}
+
+#[test]
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
     update(&mut model, Command::Button(Button::Split));

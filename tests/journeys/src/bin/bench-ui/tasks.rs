@@ -39,7 +39,7 @@ async fn take_steps(page: &Page) {
         .await;
     report(page, "The History", page.open_history()).await;
     report(page, "The whole run in the History", page.send_shortcut("0")).await;
-    report(page, "The clients' chart", page.run_palette_command("clients' chart")).await;
+    report(page, "The clients' chart", page.click_element(".history-tools button")).await;
     report(page, "`go 600s; kill S3`, which branches", page.enter_line("go 600s; kill S3")).await;
     page.open_tool("Branches").await;
     report(page, "*Compare* beside the other branch", press_enabled(page, "Compare")).await;
