@@ -6,7 +6,7 @@ pub(crate) mod announcer;
 pub(crate) mod article;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
-mod double_press;
+pub(crate) mod double_press;
 pub(crate) mod dropped_files;
 pub(crate) mod fetching;
 pub(crate) mod files;

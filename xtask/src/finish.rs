@@ -24,10 +24,10 @@ const SPLITTING_FLAGS: [&str; 4] = [
     // and not shipped.
     "-Clink-arg=--emit-relocs",
     // Each function belongs to one part. LLVM inlines almost any function that has only one caller, which would carry code
-    // into that caller's part. Its bonus for such a function is fixed, so all other costs and limits are multiplied by 40.
-    "-Cllvm-args=--inline-instr-cost=200",
-    "-Cllvm-args=--inline-call-penalty=1000",
-    "-Cllvm-args=--inline-threshold=200",
+    // into that caller's part. Its bonus for such a function is fixed, so all other costs and limits are multiplied by 160.
+    "-Cllvm-args=--inline-instr-cost=800",
+    "-Cllvm-args=--inline-call-penalty=4000",
+    "-Cllvm-args=--inline-threshold=800",
 ];
 
 pub(crate) fn add_splitting_flags(build: &mut Command) {

@@ -15,8 +15,11 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 30] = [
+const NOT_IN_FIREFOX: [&str; 33] = [
     "console::a_laptop",
+    "double_press::",
+    "embed::each_control",
+    "tour::",
     "demos::a_playlist_arrives",
     "first_visit::on_a_phone",
     "frame::",

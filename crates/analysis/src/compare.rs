@@ -57,7 +57,7 @@ pub struct Comparer {
 #[derive(Clone, Debug)]
 enum RightRun {
     /// Until this time, the left run stands for both.
-    Common(Recording, Time),
+    Common(Box<Recording>, Time),
     Apart(Box<Player>),
 }
 
@@ -74,7 +74,7 @@ impl Comparer {
         };
         let [left, right] = runs;
         let right = match left.setup == right.setup {
-            true => RightRun::Common(right.clone(), divergence_time(left, right).min(end)),
+            true => RightRun::Common(Box::new(right.clone()), divergence_time(left, right).min(end)),
             false => RightRun::Apart(Box::new(open(right)?)),
         };
         Ok(Comparer { comparison: Comparison::default(), left: open(left)?, right, end })
@@ -116,7 +116,7 @@ impl Comparer {
             }
             RightRun::Common(run, _) => {
                 let mut right = self.left.clone();
-                right.switch_recording(run.clone()).expect("the set-up is the same");
+                right.switch_recording(Recording::clone(run)).expect("the set-up is the same");
                 self.left.events().last().into_iter().for_each(|event| right.seek_event(event.id));
                 self.right = RightRun::Apart(Box::new(right));
                 return true;

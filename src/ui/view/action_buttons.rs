@@ -15,6 +15,7 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::story::sides::sides;
 use crate::story::{self, Action as Button, Offer, Step};
+use crate::ui::browser::double_press::REPEATS;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage;
 use crate::ui::state::model::action::{Action, Command, PageAction, ToolAction};
@@ -79,9 +80,9 @@ pub(crate) fn separate_repairs(offers: &mut [Offer; 3], cluster: &Cluster) -> Ve
 /// Draws the buttons.
 #[component]
 pub(crate) fn ActionButtons(props: &Props) -> Html {
-    let act = |offer: &Offer, place: Option<&'static str>| {
+    let act = |offer: &Offer, class: Option<&'static str>| {
         let class =
-            classes!("act", place, (props.next == Some(Step::Act(offer.action))).then_some("primary"));
+            classes!("act", class, (props.next == Some(Step::Act(offer.action))).then_some("primary"));
         // Unlike a disabled button, it keeps the focus while it has nothing to do.
         let idle = offer.statements.is_empty().then_some("true");
         let side = props.side.clone().filter(|_| offer.action == Button::Write);
@@ -99,7 +100,7 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
         |offer: &Offer| act(offer, Some(if offer.action == Button::Start { "start" } else { "heal" }));
     html! {
         <div class="acts" role="group" aria-label={name}>
-            { act(first, None) }
+            { act(first, Some(REPEATS)) }
             { act(second, None) }
             { act(third, Some("split")) }
             if let Some(seat) = &props.seat { { size_buttons(seat, &props.send) } }
@@ -122,7 +123,7 @@ fn size_buttons(Seat { waiting, is_full }: &Seat, send: &Callback<Msg>) -> Html 
     };
     html! {
         <>
-            <ActionButton class="seat" label={phrase!("seat.add").text()} msg={add} send={send.clone()}>
+            <ActionButton class={classes!("seat", REPEATS)} label={phrase!("seat.add").text()} msg={add} send={send.clone()}>
                 if let Some(next) = waiting.first() { <b>{ next.to_string() }</b>{ " " } }
                 <span>{ label.to_string() }</span>
             </ActionButton>

@@ -1,11 +1,26 @@
 //! Sends real keyboard, mouse and touch input, rather than synthetic DOM events.
 
+use std::time::Duration;
+
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::key::Key;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::driver::Browser;
 use crate::page::Page;
+
+/// A function that returns for how many milliseconds a press on an element would count as a double press on something new.
+/// An element that is out of sight or still to come may end up anywhere.
+const TIME_UNTIL_SINGLE: &str = "element => {
+    const describe = button => [button?.textContent, button?.ariaLabel, button?.ariaPressed, button?.ariaExpanded].join();
+    window.noteClick ??= event => window.lastClick = { event, button: describe(event.target.closest?.('button, a, summary')) };
+    addEventListener('click', window.noteClick, true);
+    if (!window.lastClick || lastClick.button === describe(element)) return 0;
+    const { x, y, timeStamp } = lastClick.event, box = element?.getBoundingClientRect();
+    const centre = box && [box.x + box.width / 2, box.y + box.height / 2];
+    const isElsewhere = box && element.contains(document.elementFromPoint(...centre)) && Math.hypot(centre[0] - x, centre[1] - y) > 30;
+    return isElsewhere ? 0 : Math.max(0, Math.ceil(timeStamp + 520 - new Event('now').timeStamp));
+}";
 
 /// The DOM name, legacy key code and WebDriver key of each non-printing key.
 const SPECIAL_KEYS: [(&str, u32, Key); 10] = [
@@ -148,8 +163,18 @@ impl Page {
         self.wait_for(element, async |page| page.eval(&script, vec![]).await).await
     }
 
+    /// Waits for as long as a press on this element would be the second half of a double press, as a person does who
+    /// reads a button that has just appeared.
+    pub(crate) async fn avoid_double_press(&self, element: &str, arguments: Vec<Value>) {
+        let script = format!("return ({TIME_UNTIL_SINGLE})({element})");
+        // The element may have gone, which the press itself will find out.
+        let wait = self.client().execute(&script, arguments).await.ok().and_then(|it| it.as_u64());
+        tokio::time::sleep(Duration::from_millis(wait.unwrap_or(0))).await;
+    }
+
     /// Taps the element that a JavaScript expression evaluates to.
     pub async fn tap(&self, element: &str) {
+        self.avoid_double_press(element, vec![]).await;
         let scrolled = format!("(e => (e?.scrollIntoView({{ block: 'nearest' }}), e))({element})");
         let [x, y] = self.centre_of(&scrolled).await;
         let down = json!({ "type": "touchStart", "touchPoints": [{ "x": x, "y": y }] });

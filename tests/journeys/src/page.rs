@@ -359,8 +359,11 @@ impl Page {
     async fn click(&self, what: Locator<'_>) {
         self.wait_for(&format!("{what:?} to click"), async |page| {
             for element in page.client.find_all(what).await.ok()? {
-                if element.is_displayed().await.unwrap_or(false) && element.click().await.is_ok() {
-                    return Some(());
+                if element.is_displayed().await.unwrap_or(false) {
+                    page.avoid_double_press("arguments[0]", vec![json!(element)]).await;
+                    if element.click().await.is_ok() {
+                        return Some(());
+                    }
                 }
             }
             None

@@ -85,7 +85,8 @@ fn parse_step(map: &Edn, source: &str, line: usize) -> Result<Located, String> {
             return Err(format!("{} is not a map such as {{:process 0, :type :invoke, …}}", excerpt(source)));
         }
     };
-    let find = |name: &str| pairs.chunks_exact(2).find(|pair| pair[0].name() == name).map(|pair| &pair[1]);
+    let find =
+        |name: &str| pairs.as_chunks::<2>().0.iter().find(|pair| pair[0].name() == name).map(|pair| &pair[1]);
     let index = find("index").and_then(|index| index.name().parse().ok());
     let process = find("process").map_or(UNNAMED_PROCESS, Edn::name);
     if process == "nemesis" {

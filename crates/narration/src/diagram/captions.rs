@@ -6,7 +6,7 @@ use super::old_logs::{OldLogs, name_entry};
 use super::step::Step;
 use super::style::{Level, Style};
 use crate::check::invariants::Violation;
-use crate::facts::{Freshness, Reply, is_removed, is_repeat, log_of};
+use crate::facts::{Freshness, Reply, is_in_vain, is_removed, is_repeat, log_of};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note, Refusal};
@@ -288,8 +288,10 @@ impl Writer<'_> {
                 CommitsRepeat { index, name: name(index)? }
             }
             Note::Committed { index, by: CommittedBy::Majority } => {
-                let is_command = log.get(index).is_some_and(|it| matches!(it.payload, Payload::Command(_)));
-                Commits { index, name: if is_command { name(index) } else { None } }
+                let has_worked = log.get(index).is_some_and(|entry| {
+                    matches!(entry.payload, Payload::Command(_)) && !is_in_vain(self.cluster, entry)
+                });
+                Commits { index, name: if has_worked { name(index) } else { None } }
             }
             // Say "not committed" only if that is true of the whole cluster: an earlier leader may have committed the
             // entry without this leader knowing it.

@@ -116,7 +116,7 @@ pub(super) enum LogClaim {
         term: Term,
         name: String,
     },
-    /// `name` is `None` if the entry isn't a command.
+    /// `name` is `None` if the entry isn't a command that has worked.
     Commits {
         index: Index,
         name: Option<String>,

@@ -211,6 +211,9 @@ pub fn describe_peculiarity(call: &Call) -> Option<Phrase> {
 
 /// Says that a read's answer is as of the log's time; `None` if that made no difference.
 pub fn describe_log_time(cluster: &Cluster, call: &Call) -> Option<Phrase> {
+    if let Some(lead) = facts::find_log_time_lead(cluster, call) {
+        return Some(phrase!("result.log_time.ahead", span = span(lead), s = call.asked));
+    }
     Some(match LogTimeLag::of(cluster, call)? {
         LogTimeLag::Overdue(key) => match TimeLeft::of_key(cluster, &key) {
             Some(TimeLeft::AwaitsEntry) => phrase!("result.overdue", key = text::name(&key)),

@@ -220,8 +220,7 @@ impl Visit<'_> {
             for statement in statements {
                 let was_accepted = self.act(statement.clone())?;
                 if let Statement::Remove { server, .. } = statement {
-                    self.run.leaving =
-                        Some(server).filter(|_| was_accepted && switches_off).or(self.run.leaving);
+                    self.run.leaving = (was_accepted && switches_off).then_some(server).or(self.run.leaving);
                 }
             }
             let wait = visitor.choose_wait();

@@ -537,7 +537,7 @@ impl<'a> Builder<'a> {
 
     fn pointers(&self, id: ServerId) -> Pointers {
         let server = |id: ServerId| {
-            Some(&self.cluster.machines[&id].host.as_ref()?.server).filter(|_| self.room.has_paper_words)
+            self.room.has_paper_words.then_some(&self.cluster.machines[&id].host.as_ref()?.server)
         };
         // While two servers lead, a row has the numbers of the leader that the row's server knows.
         let known = server(id).and_then(|own| server(own.leader()?));

@@ -89,7 +89,7 @@ impl Scene {
     }
 
     /// Returns the size of a majority.
-    pub(crate) fn majority_size(&self) -> usize {
+    pub fn majority_size(&self) -> usize {
         majority(self.voters.len())
     }
 

@@ -95,7 +95,7 @@ fn update(model: &mut Model, input: Input) {
         }
         Input::Measured { width, height } => {
             model.surface.history_size =
-                Some((width, height)).filter(|_| width > 0.0 && height > 0.0).or(model.surface.history_size);
+                (width > 0.0 && height > 0.0).then_some((width, height)).or(model.surface.history_size);
             model.with_run(|run, _, _| run.viewport.measure(width, height));
         }
         Input::DarkSystem(is_dark) => model.surface.has_dark_system = is_dark,

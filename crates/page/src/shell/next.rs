@@ -12,6 +12,7 @@ use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::inside::InsideAction;
 use crate::model::layout::Narrator;
+use crate::model::lecture::LectureAction;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::script_runner::ScriptAction;
@@ -59,7 +60,10 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
         .and_then(|page| find_final_message(&page, narrator))
         .filter(|_| direction == Direction::Onward)
     {
-        return Some(msg);
+        if msg != LectureAction::Finish.into() {
+            return Some(msg);
+        }
+        playing::offer_to_finish(model);
     } else if narrator == Some(Narrator::Lesson) {
         return Some(match direction {
             Direction::Onward => LessonAction::Next.into(),

@@ -486,7 +486,7 @@ fn the_past_can_be_changed_and_what_came_later_is_undone() {
     update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
     assert!(model.run().frame.cluster.machines[&leader].host.is_some());
     update(&mut model, Command::Shortcut(UserAction::Isolate));
-    assert_eq!(list_undone(&model), [true, false, false]);
+    assert_eq!(list_undone(&model), [true, false]);
     update(&mut model, SeekAction::Latest);
     assert!(model.run().frame.cluster.machines[&leader].host.is_some());
 }

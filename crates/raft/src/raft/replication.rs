@@ -250,8 +250,7 @@ impl Server {
         let own = own.take_while(|(_, e)| e.term >= refusal.conflict_term);
         let same = own.filter(|(_, e)| e.term == refusal.conflict_term).map(|(index, _)| index.next());
         // For compacted entries, only the last term is known.
-        let prefix =
-            Some(self.log.prefix.index.next()).filter(|_| self.log.prefix.term == refusal.conflict_term);
+        let prefix = (self.log.prefix.term == refusal.conflict_term).then_some(self.log.prefix.index.next());
         same.max().or(prefix).unwrap_or(refusal.conflict_index)
     }
 

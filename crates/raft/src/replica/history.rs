@@ -67,7 +67,7 @@ impl Mark {
     /// Reads a disk number as a mark; `None` if it is a real node's.
     pub fn from_disk(node: &str, number: u64, index: Index) -> Option<Mark> {
         let slot = *node.strip_prefix(MARK_PREFIX)?.as_bytes().first()?;
-        Some(Mark { slot, number, index }).filter(|_| number != 0)
+        (number != 0).then_some(Mark { slot, number, index })
     }
 
     /// Returns its 31 random bits; zero for the empty log.

@@ -245,7 +245,8 @@ impl Translation {
         }
         let first = responses.first().cloned().unwrap_or(Response::Nil);
         let list = if let Response::List(items) = &first { items.as_slice() } else { &[] };
-        let pairs = list.chunks_exact(2).map(|pair| (pair[0].clone(), Reply::Bulk(pair[1].clone())));
+        let pairs =
+            list.as_chunks::<2>().0.iter().map(|pair| (pair[0].clone(), Reply::Bulk(pair[1].clone())));
         match (self.shape, &first) {
             (ReplyShape::First, _) => plain(first),
             (ReplyShape::All, _) => plain(Response::Each(responses)),

@@ -1,6 +1,6 @@
 //! Works out when keys expire, and finds the answers that would be different if the log's time moved without writes.
 
-use super::{reaches_majority, running_servers};
+use super::{Reply, reaches_majority, running_servers};
 use crate::host::system_command;
 use crate::raft::log::Entry;
 use crate::raft::log::Payload;
@@ -14,7 +14,7 @@ use crate::sim::statement::{Operation, ReadMode};
 use crate::store::system::SystemCommand;
 use crate::store::{Bytes, Command, Store};
 
-/// How far the log's time must be behind before an answer of `TTL` looks wrong.
+/// How far the log's time must be from a server's clock before an answer of `TTL` looks wrong.
 const MIN_NOTICED_LAG: Micros = Micros::millis(1_000);
 
 /// How far a key with a time to live is from expiring.
@@ -103,6 +103,19 @@ pub fn find_expiring_keys(cluster: &Cluster, index: Index, entry: &Entry) -> Opt
 pub fn has_advanced_log_time(call: &Call) -> bool {
     let is_asked_for = call.operation.how == ReadMode::AsSet && call.read_mode == Reads::Log;
     call.operation.command.reads_only() && call.observed.appended_in.0 > 0 && !is_asked_for
+}
+
+/// Returns how much longer a key lives than `TTL` has answered, because a fast clock has moved the log's time beyond the
+/// clock of the server that answered. Returns `None` for other reads, and once the answer would be another.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn find_log_time_lead(cluster: &Cluster, call: &Call) -> Option<Micros> {
+    let command = Some(&call.operation.command).filter(|it| it.reads_time() && it.reads_only())?;
+    let machine = cluster.machines.get(&call.asked).filter(|_| !cluster.is_replay())?;
+    let store = &machine.host.as_ref()?.store;
+    let lead = Micros(store.clock().checked_sub(machine.clock.local_time(cluster.now).0)?);
+    let is_current = matches!(Reply::of(call), Reply::Answered(it, _) if *it == store.read(command, None));
+    let has_deadline = command.parts().iter().any(|part| !list_deadlines(store, part).is_empty());
+    (lead >= MIN_NOTICED_LAG && is_current && has_deadline).then_some(lead)
 }
 
 /// What it meant for a read that the log's time was behind the server's clock.

@@ -253,6 +253,12 @@ pub fn is_repeat(cluster: &Cluster, index: Index, entry: &Entry) -> bool {
     first.is_some_and(|first| first < index) && !call.operation.command.reads_only()
 }
 
+/// Returns whether the stores have applied the write in an entry, and it has failed or changed nothing.
+pub fn is_in_vain(cluster: &Cluster, entry: &Entry) -> bool {
+    call_in(cluster, entry)
+        .is_some_and(|(_, call)| matches!(call.observed.effect, Some(Effect::Failed | Effect::Unchanged(_))))
+}
+
 /// An entry whose request is also in an earlier entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RepeatedEntry {

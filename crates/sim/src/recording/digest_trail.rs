@@ -63,7 +63,7 @@ impl DigestTrail {
     pub(super) fn add_sample(&mut self, digest: Digest) {
         self.samples.push(fold_to_u8(digest));
         if self.samples.len() > MAX_SAMPLES {
-            self.samples = self.samples.chunks_exact(2).map(|pair| pair[1]).collect();
+            self.samples = self.samples.as_chunks::<2>().0.iter().map(|pair| pair[1]).collect();
             self.interval *= 2;
         }
     }

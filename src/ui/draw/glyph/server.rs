@@ -113,7 +113,7 @@ pub(crate) fn named_disc(
             { body(mark.role, scale, selected) }
             <g>{ for fill.map(|percent| draw_unfilled(percent, scale.radius - rim_width(scale))) }</g>
             { badges(mark, scale) }
-            { name(mark.id, Some(mark.term).filter(|_| has_room_for_term(scale)), scale) }
+            { name(mark.id, has_room_for_term(scale).then_some(mark.term), scale) }
         </g>
     }
 }

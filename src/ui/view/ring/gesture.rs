@@ -153,7 +153,7 @@ impl Drag {
             }
             // The server's button handles plain presses.
             DragTarget::Server(id) => {
-                let statement = Some(id).filter(|_| self.is_moving());
+                let statement = self.is_moving().then_some(id);
                 let statement = statement.and_then(|id| self.partition_for(id, stage.scene, stage.plan));
                 Gesture::Say(statement.into_iter().collect())
             }

@@ -118,7 +118,7 @@ fn HiddenRing(Props { studio, stops }: &Props) -> Html {
     let (shared, show) = (studio.0.clone(), scene.setter());
     use_effect(move || {
         shared.is_drawn.set(true);
-        shared.show.replace(Some(show).filter(|_| !shared.is_closed.get()));
+        shared.show.replace((!shared.is_closed.get()).then_some(show));
     });
     let reached = scene.as_ref().map_or(0, |scene| scene.shot.stop + 1 - stops.start());
     let all = stops.clone().count();

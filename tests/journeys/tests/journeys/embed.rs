@@ -35,6 +35,37 @@ fn the_embedded_page_fits_each_frame_size() {
     });
 }
 
+/// Returns the visible controls of the bar at the bottom whose centre a press wouldn't reach.
+const COVERED_CONTROLS: &str =
+    "return [...document.querySelectorAll(':is(.transport, .guide-controls) :is(button, a)')]
+    .filter(control => control.checkVisibility({ visibilityProperty: true }))
+    .filter(control => {
+        const box = control.getBoundingClientRect();
+        return !control.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+    })
+    .map(control => control.textContent)";
+
+#[test]
+fn each_control_can_be_pressed_in_each_frame_that_share_offers() {
+    journey("each control of an embed", async |page: Page| {
+        let home = page.address().await;
+        for subject in ["", "#scenario=figure-8", "#lesson=01-one-server"] {
+            page.navigate(&format!("{home}fonts.css")).await;
+            page.navigate(&format!("{home}?embed{subject}")).await;
+            let is_ready = async |page: &Page| {
+                let has_steps = subject.is_empty() || page.count(".guide-controls").await == 1;
+                (has_steps && page.count("[data-whole]").await == 1).then_some(())
+            };
+            page.wait_for("all of the page", async |page| is_ready(&page).await).await;
+            for (width, height) in [(480, 360), (640, 480), (960, 540)] {
+                page.set_viewport(width, height).await;
+                let covered: Vec<String> = page.eval(COVERED_CONTROLS, vec![]).await;
+                assert!(covered.is_empty(), "{subject} at {width} × {height}: {covered:?}");
+            }
+        }
+    });
+}
+
 #[test]
 fn the_embedded_page_runs_in_a_sandbox() {
     journey("it runs in a sandboxed frame", async |page: Page| {

@@ -53,7 +53,7 @@ fn the_cluster_grows_to_seven_and_loses_one_in_four_presses() {
         page.click_button("Add a server").await;
         page.select("S3").await;
         page.click_button("Remove").await;
-        page.wait_for_text("Switched off.").await;
+        page.wait_for_text("It is off.").await;
         wait_for_data(&page, "All six agree S1 S2 S4 S5 S6 S7").await;
         assert_eq!(page.count("[data-server=S3][data-member=false][data-state=crashed]").await, 1);
     });

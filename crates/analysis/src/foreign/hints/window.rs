@@ -44,7 +44,7 @@ impl<'a> Window<'a> {
         let mut steps = vec![Vec::new(); clusters.len()];
         for step in 0..log.steps.len() {
             let server = match log.steps[step].event {
-                Event::Link { from, to, .. } => Some(from).filter(|_| clusters[from] == clusters[to]),
+                Event::Link { from, to, .. } => (clusters[from] == clusters[to]).then_some(from),
                 _ => log.server_at(step),
             };
             server.into_iter().for_each(|server| steps[clusters[server]].push(step));

@@ -263,7 +263,7 @@ impl Row {
         let key =
             ["log=", "log:", "log =", "log ["].iter().find_map(|key| Some((lower.find(key)?, key.len())));
         if let Some((at, length)) = key.filter(|(at, _)| !self.rest[..*at].contains(['←', '#', '['])) {
-            remark += &format!(" {}", &self.rest[..at].trim_start_matches([' ', '{', '(']));
+            remark += &format!(" {}", self.rest[..at].trim_start_matches([' ', '{', '(']));
             let log = &self.rest[at + length - usize::from(lower[at..].starts_with("log ["))..];
             self.rest = log.into();
         }

@@ -218,7 +218,7 @@ impl<'a> Nemesis<'a> {
         });
         assert_contains(&machines.remove(loser).1.ends_with(2), "new name");
         let (folder, winner) = machines.remove(0);
-        let process = Some(winner.wait_for("has joined")).filter(|_| loser == 1);
+        let process = (loser == 1).then_some(winner.wait_for("has joined"));
         self.seats[seat] = Seat { name: new, folder, process };
         self.repair();
     }

@@ -192,7 +192,7 @@ fn describe_other_side(now: &Situation, write: &Trace) -> Option<(Phrase, Phrase
 }
 
 fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
-    let mode = Some(call.read_mode).filter(|_| call.operation.how == ReadMode::AsSet);
+    let mode = (call.operation.how == ReadMode::AsSet).then_some(call.read_mode);
     let took_entry = facts::has_advanced_log_time(call);
     let (title, text) = match mode {
         _ if took_entry => (phrase!("card.read.log"), phrase!("card.read.time.text")),

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{Majority, Turnout, counts_receipts_for, is_overruled, list_receipts, rival};
+use crate::facts::{Majority, Turnout, counts_receipts_for, is_in_vain, is_overruled, list_receipts, rival};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::quorum::majority;
@@ -287,7 +287,9 @@ fn count_for_leader(
         let (mut later, mut got): (Vec<ServerId>, Vec<ServerId>) =
             list_receipts(machine, server, index).into_iter().partition(|id| late.contains(id));
         got.append(&mut later);
-        let command = command_label(&server.log, index);
+        // Beside a command, "saved" would say that it has worked.
+        let is_in_vain = server.log.get(index).is_some_and(|entry| is_in_vain(cluster, entry));
+        let command = command_label(&server.log, index).filter(|_| !is_in_vain);
         Count {
             outlook: Outlook::of(cluster, server, index),
             ..new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))

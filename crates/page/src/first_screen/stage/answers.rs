@@ -160,11 +160,31 @@ pub(super) fn of_command(page: &RunPage, command: &Listed) -> Answer {
         answer.command = text.unwrap_or_default();
         answer.fault = Some(*fault);
     }
+    if answer.has_failed && is_sent_again(page.run, command) {
+        answer.offer = None;
+    }
     // In a lesson or a story, the button would give the answer away.
     if matches!(page.role, Role::FreePlay) {
         offer_unchecked_read(&mut answer, cluster);
     }
     answer
+}
+
+/// Returns whether the same request was entered again after this one had ended.
+fn is_sent_again(run: &Run, command: &Listed) -> bool {
+    let (Source::Recorded(line), Some(Statement::Ask { operation, .. })) =
+        (&command.source, command.statement())
+    else {
+        return false;
+    };
+    let call = find_call(run, line.positions.start, find_event(&run.player, line.first()));
+    let ended_at = call.and_then(|call| Some(call.end.as_ref()?.at));
+    let count = run.player.executed_statement_count().saturating_sub(line.positions.end);
+    let later = run.player.recording().acts.from(line.positions.end).take(count);
+    let later = later.filter(|act| Some(act.at) >= ended_at).map(|act| &act.statement);
+    later
+        .chain(run.stage.queue.commands().map(|waiting| &waiting.statement))
+        .any(|it| matches!(it, Statement::Ask { operation: other, .. } if other.command == operation.command))
 }
 
 /// Offers the same read without the leader's check, if the leader has too few servers to confirm that it still leads.
@@ -219,7 +239,7 @@ fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answe
             call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, *client, call)),
         );
     }
-    let newest = Some(statement).filter(|_| command.is_newest);
+    let newest = command.is_newest.then_some(statement);
     change(cluster, statement, command.at, event)
         .or_else(|| newest.filter(|it| **it == Statement::Heal(None)).and_then(|_| lasting_loss(cluster)))
         .or_else(|| lasting_disk_speeds(cluster, newest?))
@@ -428,8 +448,11 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
         (&call.operation.command, Reply::of(call))
         && !items.is_empty()
     {
-        let fields =
-            items.chunks_exact(2).map(|it| format!("{}: {}", shown::whole(&it[0]), shown::whole(&it[1])));
+        let fields = items
+            .as_chunks::<2>()
+            .0
+            .iter()
+            .map(|it| format!("{}: {}", shown::whole(&it[0]), shown::whole(&it[1])));
         answer.result = fields.collect::<Vec<_>>().join("\n");
     }
     answer

@@ -137,7 +137,7 @@ impl Viewport {
 
     /// Stores the measured size. Ignores a size of zero, which is what a hidden element measures.
     pub fn measure(&mut self, width: f64, height: f64) {
-        self.size = Some((width, height)).filter(|_| width > 0.0 && height > 0.0).or(self.size);
+        self.size = (width > 0.0 && height > 0.0).then_some((width, height)).or(self.size);
     }
 
     /// Forgets the layout, because the History is closed or shows another run.

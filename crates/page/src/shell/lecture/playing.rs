@@ -86,12 +86,15 @@ pub fn jump(model: &mut Model, position: usize, direction: Direction) {
     let plan = model.place.lecture.plan();
     match item {
         Some(item) => open(model, Arrival { cursor: Cursor::new(plan, item), direction, is_start: false }),
-        None => {
-            let text = phrase!("lecture.end").to_string();
-            model.place.screen.notice =
-                Some(Notice::new(text, phrase!("lesson.finish").text(), LectureAction::Finish.into()));
-        }
+        None => offer_to_finish(model),
     }
+}
+
+/// Says that the lecture has ended. It takes a button to leave, so that one press too many on a clicker does no harm.
+pub(crate) fn offer_to_finish(model: &mut Model) {
+    let text = phrase!("lecture.end").to_string();
+    model.place.screen.notice =
+        Some(Notice::new(text, phrase!("lesson.finish").text(), LectureAction::Finish.into()));
 }
 
 /// Returns whether a notice says that the lecture has ended.

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::commands::{copy, paused_cluster};
-use super::stage::enter;
+use super::stage::{enter, replies};
 use super::*;
 use crate::facts::{self, Reply, TimeLeft};
 use crate::first_screen::stage::faults;
@@ -258,4 +258,15 @@ fn a_lock_that_cannot_expire_exists_for_ttl_as_it_does_for_get() {
     let mut answers = model.run().transcript.items.iter().filter_map(|it| it.answer());
     let answer = answers.find(|it| it.command.starts_with("TTL")).unwrap().to_line();
     assert!(answer.starts_with("0ms left."), "{answer}");
+}
+
+#[test]
+fn ttl_says_why_a_key_lives_longer_after_a_clock_has_jumped() {
+    let mut model = paused_cluster(3, true);
+    enter_all(&mut model, &["clock S1 +120s", "SET t 1", "run 200ms", "transfer S2", "run 500ms"]);
+    enter_all(&mut model, &["SET lock a EX 2", "run 200ms", "TTL lock", "run 200ms"]);
+    let answers = replies(&model);
+    let answer =
+        answers.iter().find(|it| it.starts_with("TTL lock")).unwrap_or_else(|| panic!("{answers:?}"));
+    assert!(answer.contains("More is really left") && answer.contains("ahead of S2's clock"), "{answer}");
 }

@@ -85,9 +85,9 @@ proptest! {
 #[test]
 fn a_leader_with_half_of_the_voters_can_change_them() {
     for (servers, faults, change, answer) in [
-        (2, "kill S2", "remove S2", "Removed. Switched off."),
-        (4, "kill S3 S4", "remove S3", "Removed. Switched off."),
-        (2, "add S3 learner; run 100ms; kill S2; add S4", "remove S2", "Removed. Switched off."),
+        (2, "kill S2", "remove S2", "Removed. It is off."),
+        (4, "kill S3 S4", "remove S3", "Removed. It is off."),
+        (2, "add S3 learner; run 100ms; kill S2; add S4", "remove S2", "Removed. It is off."),
     ] {
         let mut model = after(servers, &format!("{faults}; run 200ms"));
         assert_eq!(super::advice::list_buttons(&model).last().unwrap(), change);

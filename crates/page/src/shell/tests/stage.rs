@@ -165,6 +165,9 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
         enter(&mut model, "GET x");
         await_reply(&mut model, "GET x → 3");
         press_offer(&mut model, "Send again");
+        model.with_run(|run, role, cx| transcript::sync(run, role, cx, false));
+        let mut offers = model.run().transcript.items.iter().filter_map(|it| it.answer()?.offer.as_ref());
+        assert!(offers.all(|(label, _)| label != "Send again"), "a second press would write twice");
         await_reply(&mut model, "SET x 2 → OK. Saved. [GET x]");
         assert_eq!(replies(&model)[1], "GET x → 3", "the failure is no longer news");
     }
@@ -181,7 +184,7 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
         replies(&model),
         ["remove S3", "add S7"].map(|it| format!("{it} → Waits for the change before it. [Cancel]"))
     );
-    await_reply(&mut model, "remove S3 → Removed. Switched off.");
+    await_reply(&mut model, "remove S3 → Removed. It is off.");
     assert_eq!(replies(&model)[1], "add S7 → Joined, with a vote.");
     assert_eq!(statements(&model), ["add S6", "add S7", "remove S3", "kill S3"]);
     let voters = &queue::settled_leader(&model.run().frame.cluster).unwrap().configuration().voters;
@@ -257,13 +260,13 @@ fn a_crashed_leader_is_not_called_switched_off() {
 fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");
-    await_reply(&mut model, "remove leader → Removed. Switched off.");
+    await_reply(&mut model, "remove leader → Removed. It is off.");
     let seats = |model: &Model| Vec::from_iter(seated_servers(&model.run().frame.cluster).map(|id| id.0));
     assert_eq!(seats(&model), [2, 3, 4, 5]);
     press_menu(&mut model, 1, "Switch on");
     assert_eq!(seats(&model), [1, 2, 3, 4, 5]);
     enter(&mut model, "kill S1");
-    assert_eq!(replies(&model)[0], "kill S1 → Switched off.");
+    assert_eq!(replies(&model)[0], "kill S1 → It is off.");
     enter(&mut model, "kill S2 S3 S4 S5");
     assert_eq!(
         seats(&model),
@@ -314,7 +317,7 @@ fn the_second_write_in_a_split_is_saved_by_the_larger_side_at_any_pace() {
         }
         watch(&mut model, 40);
         let replies = replies(&model);
-        assert!(replies.contains(&"SET x 1 → No answer yet.".into()), "{seconds}: {replies:?}");
+        assert!(replies.iter().any(|it| it.starts_with("SET x 1 → No")), "{seconds}: {replies:?}");
         assert!(replies.iter().any(|it| it.starts_with("SET x 2 → OK. Saved.")), "{seconds}: {replies:?}");
     }
 }

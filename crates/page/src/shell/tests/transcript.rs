@@ -46,7 +46,7 @@ fn playhead_can_be_between_simultaneous_lines() {
     assert_eq!(list_later(&model), [false, true]);
     run_lines(&mut model, &["kill S4"]);
     assert_eq!(console_lines(&model)[..3], ["pause S4", "pause S5", "kill S4"]);
-    assert_eq!(list_undone(&model), [false, true, false, false]);
+    assert_eq!(list_undone(&model), [false, true, false]);
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn page_commands_are_never_undone() {
     for line in ["run 300ms", "go end", "kill S77", "go start", "kill S2"] {
         run_command_line(&mut model, line);
     }
-    assert_eq!(list_undone(&model), [true, false, false, false, false, false], "{:?}", console_lines(&model));
+    assert_eq!(list_undone(&model), [true, false, false, false, false], "{:?}", console_lines(&model));
 }
 
 #[test]

@@ -42,7 +42,7 @@ impl Reader {
             Some((text, time)) if *text == self.shown.line.text => *time += FRAME_MS,
             _ => self.read.push((self.shown.line.text.clone(), FRAME_MS)),
         }
-        if let Step::Act(action) = step { Some(action).filter(|_| !self.shown.is_overtaken) } else { None }
+        if let Step::Act(action) = step { (!self.shown.is_overtaken).then_some(action) } else { None }
     }
 
     fn watch(&mut self, seconds: usize) {

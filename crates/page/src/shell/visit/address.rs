@@ -1,7 +1,7 @@
 //! Derives the address and the browser's history from the place, and follows the browser when it goes elsewhere.
 //!
 //! Each move adds an entry to the history, and a step within an activity replaces the entry's address. A *cover* adds an
-//! entry too, so that Back closes it: a dialog, or a tool that takes the picture's room on a small screen. If the
+//! entry too, so that Back closes it: a dialog, or whatever takes the ring's room on a small screen. If the
 //! visitor closes a cover with its button, its entry stays, and Back then skips that entry. Removing it at once would
 //! take a call that finishes later, by which time the page may have added the next entry.
 //!
@@ -73,7 +73,12 @@ pub(super) fn of_place(page: &Page) -> String {
 pub(crate) fn count_covers(page: &Page) -> usize {
     let has_tool = page.surface.is_small && page.screen.tool().is_some() && !page.shows_puzzles();
     let is_item = page.comparison_shown().is_some() && page.lecture.is_at_comparison();
-    usize::from(page.screen.overlay().is_some() && !is_item) + usize::from(has_tool)
+    // A lesson chooses its own picture.
+    let has_picture =
+        page.surface.is_small && page.screen.open.picture().is_some() && page.screen.lesson_view.is_none();
+    usize::from(page.screen.overlay().is_some() && !is_item)
+        + usize::from(has_tool)
+        + usize::from(has_picture)
 }
 
 /// Brings the browser's history up to date with the model.
@@ -202,6 +207,8 @@ fn close_cover(visit: &mut Visit, place: &mut Place) {
         // The search and Share are filled when they open, so they can't simply be shown again.
         let is_filled = |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
         visit.here.closed_dialog = screen.dialog.take().filter(|dialog| !is_filled(dialog));
+    } else if screen.tool().is_none() {
+        screen.open.set_picture(None);
     } else if let Some(run) = place.activity.run_mut() {
         screen::close_tool(screen, &mut run.selection);
     } else {

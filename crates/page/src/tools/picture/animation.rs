@@ -78,8 +78,8 @@ impl Animation {
             if self.shown.get(start..start + run.len()) == Some(run) {
                 continue;
             }
-            for (pixel, at) in run.chunks_exact(4).zip((start..).step_by(4)) {
-                if self.shown.get(at..at + 4) != Some(pixel) {
+            for (pixel, at) in run.as_chunks::<4>().0.iter().zip((start..).step_by(4)) {
+                if self.shown.get(at..at + 4) != Some(&pixel[..]) {
                     let x = (at / 4 % self.width) as u16;
                     let y = (at / 4 / self.width) as u16;
                     changes.push(Change { x, y, colour: [pixel[0], pixel[1], pixel[2]] });

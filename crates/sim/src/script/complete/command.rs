@@ -36,7 +36,7 @@ fn next_argument_name(usage: &Usage, before: &[Word]) -> Option<&'static str> {
     let last = usage.arguments().last().filter(|_| usage.usage.ends_with('…'));
     match (usage.name, before.len()) {
         ("WATCH", 0) => Some("key | PREFIX"),
-        ("WATCH", count) => Some("prefix").filter(|_| count == 1 && watches_prefix),
+        ("WATCH", count) => (count == 1 && watches_prefix).then_some("prefix"),
         (_, count) => usage.arguments().nth(count).or(last),
     }
 }

@@ -140,7 +140,7 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
             [vec![typed("GET"), key.clone()], vec![typed("SET"), key.clone(), value.clone()]].into_iter(),
         ),
         ("mset", pairs) if !pairs.is_empty() && pairs.len().is_multiple_of(2) => {
-            multi(first, pairs.chunks_exact(2).map(|pair| [&[typed("SET")], pair].concat()))
+            multi(first, pairs.as_chunks::<2>().0.iter().map(|pair| [&[typed("SET")], &pair[..]].concat()))
         }
         ("decr", [key]) => vec![typed("INCR"), key.clone(), typed("-1")],
         ("decrby", [key, by]) => {

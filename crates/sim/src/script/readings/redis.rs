@@ -87,7 +87,8 @@ fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Am
     }
     let mut ambiguity = Ambiguity::new(phrase!("paste.fields"));
     if is_even {
-        let turns: Vec<String> = values.chunks_exact(2).map(|it| print_field(&it[0], &it[1])).collect();
+        let turns: Vec<String> =
+            values.as_chunks::<2>().0.iter().map(|it| print_field(&it[0], &it[1])).collect();
         ambiguity = ambiguity.offering(replace(line, first, last, &turns.join(" ")));
     }
     let fields: Vec<String> = pairs.iter().map(|(field, value)| print_field(field, value)).collect();

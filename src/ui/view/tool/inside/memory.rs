@@ -53,7 +53,7 @@ pub(super) fn view(
     let disk = machine.disk.after_a_crash();
     // While the class guesses, new entries are not on their way to the disk yet, so the disk's log would only repeat the
     // first line.
-    let logs = AlignedLogs::of(close_up, now, Some(&disk.log).filter(|_| has_happened));
+    let logs = AlignedLogs::of(close_up, now, has_happened.then_some(&disk.log));
     let before = Memory::of(&close_up.before);
     // What a leader commits in this very decision isn't committed in the line before it, nor while the class guesses.
     let leader = server_of(&close_up.before).filter(|it| it.is_leader()).zip(server_of(&close_up.after));

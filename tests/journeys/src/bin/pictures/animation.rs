@@ -53,6 +53,6 @@ impl Animation {
 /// Returns the frame with its unchanged pixels made transparent.
 fn changed_pixels(frame: &[u8], before: Option<&Vec<u8>>) -> Vec<u8> {
     let Some(before) = before else { return frame.to_vec() };
-    let pixels = frame.chunks_exact(4).zip(before.chunks_exact(4));
+    let pixels = frame.as_chunks::<4>().0.iter().zip(before.as_chunks::<4>().0);
     pixels.flat_map(|(new, old)| if new == old { [0; 4] } else { [new[0], new[1], new[2], new[3]] }).collect()
 }

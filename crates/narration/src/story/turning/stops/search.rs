@@ -95,7 +95,7 @@ impl Search {
         let first = replay.last_event();
         let mut found = None;
         replay.run(player, last, &mut |event, checked| {
-            found = Some(event.id).filter(|_| is_turning_point(event, checked)).or(found);
+            found = is_turning_point(event, checked).then_some(event.id).or(found);
             true
         });
         if let Some(event) = found {

@@ -4,6 +4,7 @@ use super::*;
 use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::branches::BranchAction;
 use crate::model::input::Input;
+use crate::model::panes::Pane;
 
 fn run(tab: &mut Tab, line: &str) {
     tab.send(Command::Scripted(line.into()));
@@ -65,6 +66,16 @@ fn on_a_phone_back_never_leaves_the_site_while_something_is_open() {
             assert!(tab.has_left_site, "Back has added an entry: {address}, path {path}");
         }
     }
+}
+
+#[test]
+fn on_a_phone_back_returns_from_the_history_to_the_ring() {
+    let mut tab = Tab::open("");
+    tab.model.surface.is_small = true;
+    tab.send(ToolAction::Toggle(Pane::History));
+    assert_eq!(tab.model.place.screen.open.picture(), Some(Pane::History));
+    tab.go_back();
+    assert_eq!((tab.model.place.screen.open.picture(), tab.has_left_site), (None, false));
 }
 
 #[test]

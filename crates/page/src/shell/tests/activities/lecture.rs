@@ -421,6 +421,9 @@ fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
     assert!(!slide::shows_summary(tab.model.open_lesson()));
     tab.send(Action::GoToStop(Onward));
     assert!(slide::shows_summary(tab.model.open_lesson()));
+    tab.send(Action::GoToStop(Onward));
+    assert!(slide::shows_summary(tab.model.open_lesson()), "the clicker doesn't end the presentation");
+    assert!(tab.model.place.screen.notice.as_ref().is_some_and(crate::shell::lecture::playing::is_about_end));
     let finish = heading::of(&tab.model.page()).unwrap().stops.next.msg.unwrap();
     tab.send(Action::GoToStop(Back));
     assert!(tab.model.open_lesson().has_ended_plan() && !slide::shows_summary(tab.model.open_lesson()));

@@ -101,9 +101,9 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
         assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
     }
     assert_eq!(
-        (model.page().lesson().is_some(), model.surface.is_presenting),
-        (false, false),
-        "the last press finishes the plan"
+        (model.open_lesson().has_ended_plan(), model.surface.is_presenting),
+        (true, true),
+        "further presses stay on the summary"
     );
 }
 

@@ -1,0 +1,47 @@
+//! A double press acts once, except on a button that is meant to be pressed repeatedly.
+
+use journeys::{Page, journey};
+use serde_json::json;
+
+/// Presses the centre of the button whose text begins like this, twice.
+async fn press_twice(page: &Page, text: &str) {
+    let button = format!(
+        "[...document.querySelectorAll('button')].find(it => it.offsetParent && it.innerText.trim().startsWith('{text}'))"
+    );
+    let [x, y] = page.centre_of(&button).await;
+    for count in [1, 2] {
+        for what in ["mousePressed", "mouseReleased"] {
+            let event = json!({ "type": what, "x": x, "y": y, "button": "left", "clickCount": count });
+            page.devtools("Input.dispatchMouseEvent", event).await;
+        }
+        page.eval_async::<()>("requestAnimationFrame(() => arguments[0](null))", vec![]).await;
+    }
+}
+
+async fn wait_for_leader(page: &Page) {
+    page.wait_until("'whole' in document.documentElement.dataset").await;
+    page.wait_for("a leader", async |page| page.leader().await).await;
+}
+
+#[test]
+fn write_writes_twice_and_split_does_not_heal() {
+    journey("double presses on the actions", async |page: Page| {
+        wait_for_leader(&page).await;
+        press_twice(&page, "Write x = 1").await;
+        page.wait_for_text("Write x = 3").await;
+        press_twice(&page, "Split the network").await;
+        page.wait_for_text("Heal the network").await;
+    });
+}
+
+#[test]
+fn the_second_press_misses_what_a_menu_has_covered() {
+    journey("a double press in a menu", async |page: Page| {
+        page.set_viewport(390, 664).await;
+        wait_for_leader(&page).await;
+        page.select("S2").await;
+        press_twice(&page, "Time out").await;
+        page.open_tool("Commands").await;
+        assert!(page.servers().await.iter().all(|server| server.state == "running"));
+    });
+}

@@ -1,0 +1,77 @@
+//! The five-minute tour of `docs/page.md` is true at any pace.
+
+use std::time::Duration;
+
+use journeys::{Page, journey, sized};
+
+#[test]
+fn the_tour_works_without_waits() {
+    journey("the tour in a hurry", async |page: Page| play_tour(&page, Duration::ZERO).await);
+}
+
+#[test]
+fn the_tour_works_with_long_waits() {
+    let pause = Duration::from_secs(sized(1, 15));
+    journey("the tour at leisure", async move |page: Page| play_tour(&page, pause).await);
+}
+
+async fn play_tour(page: &Page, pause: Duration) {
+    let press = async |name: &str| {
+        tokio::time::sleep(pause).await;
+        page.click_button(name).await;
+    };
+    let first = page.wait_for("a leader", async |page| page.leader().await).await;
+    press("Write x = 1").await;
+    wait_until_saved(page, &first.id, "x = 1").await;
+
+    press("Crash the leader").await;
+    let second = page
+        .wait_for("another leader", async |page| page.leader().await.filter(|it| it.term > first.term))
+        .await;
+    press(&format!("Start {} again", first.id)).await;
+
+    press("Split the network").await;
+    press("Write x = 2").await;
+    press("Write x = 3").await;
+    let third = page
+        .wait_for("a leader of the larger side", async |page| {
+            page.servers().await.into_iter().find(|it| it.is_leader() && it.term > second.term)
+        })
+        .await;
+    wait_until_saved(page, &third.id, "x = 3").await;
+    press("Heal the network").await;
+    wait_until_saved(page, &second.id, "x = 3").await;
+    assert!(!is_saved(page, &second.id, "x = 2").await, "only the larger side saves");
+
+    page.enter_line("SET name Ada").await;
+    tokio::time::sleep(pause).await;
+    page.enter_line("GET name").await;
+    page.wait_for("the value", async |page| {
+        page.console_text().await.rsplit_once("GET name")?.1.contains("Ada").then_some(())
+    })
+    .await;
+
+    press("Add a server").await;
+    wait_until_saved(page, "S6", "name = Ada").await;
+
+    page.double_click("S6").await;
+    page.wait_for("the crash", async |page| {
+        page.servers().await.into_iter().find(|it| it.id == "S6" && it.state != "running")
+    })
+    .await;
+
+    page.open_tool("Rules").await;
+    page.click_element(".rules li .try").await;
+    page.wait_until("document.querySelector('.guide-controls .onward')").await;
+}
+
+async fn is_saved(page: &Page, server: &str, write: &str) -> bool {
+    page.log_of(server).await.iter().any(|entry| entry.is_committed() && entry.text.contains(write))
+}
+
+async fn wait_until_saved(page: &Page, server: &str, write: &str) {
+    page.wait_for(&format!("{write} at {server}"), async |page| {
+        is_saved(&page, server, write).await.then_some(())
+    })
+    .await;
+}
