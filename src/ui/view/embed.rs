@@ -12,7 +12,7 @@ pub fn full_page_link() -> Html {
     let whole = format!("{}{}", crate::ui::browser::shared_url(), without_embed_option(fragment));
     html! {
         <a class="btn plain whole" href={whole} target="_blank" rel="noopener" title={phrase!("embed.open_raftarium").text()}>
-            { "Raftarium" }<span aria-hidden="true">{ "↗" }</span>
+            <span class="site">{ "Raftarium" }</span><span aria-hidden="true">{ "↗" }</span>
         </a>
     }
 }

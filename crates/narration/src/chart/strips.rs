@@ -110,8 +110,15 @@ fn draw_outages(canvas: &mut Canvas, record: &ClientRecord, time: TimeScale, top
 fn list_outage_labels(record: &ClientRecord, outage: TimeRange) -> Vec<String> {
     let length = span(outage.length());
     let mut labels = Vec::new();
-    if let Some(why) = record.find_obstacle(outage).map(words::name_obstacle) {
-        labels.push(phrase!("clients_chart.outage.why", span = &length, why = why).to_string());
+    if let Some((obstacle, part)) = record.find_obstacle(outage) {
+        let why = words::name_obstacle(obstacle);
+        // A client may go on waiting long after the cluster has recovered.
+        let label = if 5 * part.0 < 4 * outage.length().0 {
+            phrase!("clients_chart.outage.why.part", span = &length, why = why, part = span(part))
+        } else {
+            phrase!("clients_chart.outage.why", span = &length, why = why)
+        };
+        labels.push(label.to_string());
     }
     labels.push(length);
     labels

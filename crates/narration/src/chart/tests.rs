@@ -26,7 +26,7 @@ fn a_still_says_when_how_long_why_and_whether_an_answer_was_untrue() {
     );
     let texts = [
         "No write has got through for 3 s, since 2 s. 1 read got an old value.",
-        "From 0 s to 5 s: 3 answered, 0 refused, 0 unknown, 1 still waiting and 0 missed; 1 old or wrong; at most 3 s without a saved write.",
+        "From 0 s to 5 s: 3 answered, 0 refused, 0 unknown, 1 still waiting and 0 missed; 1 old or wrong; the longest wait for a saved write was 3 s.",
         "S3 cut off",
         "leader S1 and S2 crashed",
         "3 s: no majority",
@@ -93,4 +93,11 @@ fn any_range_and_size_can_be_drawn() {
             assert!(chart.drawing.width >= width && chart.rows.0 < chart.rows.1);
         }
     }
+}
+
+#[test]
+fn an_outage_blames_its_cause_for_no_longer_than_that_lasted_and_settings_are_marked() {
+    let record = record("set prevote=on; kill S1; SET x 1; run 200ms; timeout S2; run 2s");
+    let marks = draw(&record, &Options::for_file(None)).drawing.marks;
+    assert!(marks.contains(" (no working leader for 2") && marks.contains(">set prevote=on<"), "{marks}");
 }

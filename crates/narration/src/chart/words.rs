@@ -246,7 +246,7 @@ pub fn describe_circumstances(record: &ClientRecord, request: &Request) -> Strin
     let outages = record.list_outages(request.time(), Micros(request.took.0 / TABLE_ROWS));
     let outage = outages.into_iter().max_by_key(|outage| outage.length()).map(|outage| {
         let length = span(outage.length());
-        match record.find_obstacle(outage) {
+        match record.find_obstacle(outage).map(|(why, _)| why) {
             Some(why) => phrase!("clients_chart.request.outage.why", span = length, why = name_obstacle(why)),
             None => phrase!("clients_chart.request.outage", span = length),
         }

@@ -100,10 +100,12 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     (title, hint, vec![Statement::Ask { client, operation }])
 }
 
-/// Returns whether a server has a write that isn't saved, or is about to get one.
+/// Returns whether a leader has taken a write that isn't saved, or is about to get one.
 fn has_open_write(cluster: &Cluster, server: ServerId) -> bool {
     let mut calls = cluster.clients.values().filter_map(|client| client.open.as_ref());
-    uncommitted_commands(cluster, server).next().is_some()
+    // A leader that has just been elected may not know yet that the entries of earlier terms are saved.
+    let term = facts::running_server(cluster, server).map(|server| server.current_term);
+    uncommitted_commands(cluster, server).any(|(_, entry)| Some(entry.term) == term)
         || calls.any(|call| call.operation.at == Some(server) && !call.operation.command.reads_only())
 }
 

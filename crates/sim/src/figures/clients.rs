@@ -35,6 +35,7 @@ use crate::raft::{Micros, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::load::Kind;
+use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Statement};
 
 /// What the clients of a run have seen so far.
@@ -295,7 +296,7 @@ impl ClientRecord {
     }
 }
 
-/// Returns whether a statement can disturb the clients without leaving a fault that the cluster's state shows.
+/// Returns whether a statement can disturb or help the clients without leaving a fault that the cluster's state shows.
 fn is_disturbance(statement: &Statement) -> bool {
     use Statement::{Add, ClockJump, Demote, Promote, Reconfigure, Remove, Transfer, Wipe};
     matches!(
@@ -309,6 +310,12 @@ fn is_disturbance(statement: &Statement) -> bool {
             | Wipe(_)
             | ClockJump { .. }
     ) || matches!(statement, Statement::Timeout(crate::sim::statement::Party::Server(_)))
+        || matches!(statement, Statement::Set(settings) if settings.iter().any(is_about_elections))
+}
+
+fn is_about_elections(setting: &Setting) -> bool {
+    use Setting::{Checkquorum, ElectionTimeout, Heartbeat, Prevote, Stickiness};
+    matches!(setting, Checkquorum(_) | ElectionTimeout(..) | Heartbeat(_) | Prevote(_) | Stickiness(_))
 }
 
 #[cfg(test)]

@@ -5,14 +5,10 @@ use std::time::Duration;
 use journeys::{Page, journey, sized};
 
 #[test]
-fn the_tour_works_without_waits() {
-    journey("the tour in a hurry", async |page: Page| play_tour(&page, Duration::ZERO).await);
-}
-
-#[test]
-fn the_tour_works_with_long_waits() {
-    let pause = Duration::from_secs(sized(1, 15));
-    journey("the tour at leisure", async move |page: Page| play_tour(&page, pause).await);
+fn the_tour_works_without_waits_and_with_long_ones() {
+    for &seconds in sized(&[0][..], &[0, 15]) {
+        journey("the tour", async move |page: Page| play_tour(&page, Duration::from_secs(seconds)).await);
+    }
 }
 
 async fn play_tour(page: &Page, pause: Duration) {

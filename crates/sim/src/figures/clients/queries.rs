@@ -158,18 +158,16 @@ impl ClientRecord {
         self.actions.sample(range, step)
     }
 
-    /// Returns what kept writes from being saved for the longest part of an outage; `None` if nothing in the cluster did
-    /// for a tenth of it, as when a client is cut off.
-    pub fn find_obstacle(&self, outage: TimeRange) -> Option<Obstacle> {
+    /// Returns what kept writes from being saved for the longest part of an outage, and for how long. Returns `None` if
+    /// nothing in the cluster did for a tenth of it, as when a client is cut off.
+    pub fn find_obstacle(&self, outage: TimeRange) -> Option<(Obstacle, Micros)> {
         const SAMPLES: u64 = 32;
         let spans = self.obstacles.sample(outage, Micros(outage.length().0 / SAMPLES));
         let measure = |obstacle: &Obstacle| -> u64 {
             spans.iter().filter(|span| span.what == *obstacle).map(|span| span.time.length().0).sum()
         };
-        Obstacle::ALL
-            .into_iter()
-            .max_by_key(measure)
-            .filter(|obstacle| measure(obstacle) > outage.length().0 / 10)
+        let obstacle = Obstacle::ALL.into_iter().max_by_key(measure)?;
+        Some((obstacle, Micros(measure(&obstacle)))).filter(|(_, time)| time.0 > outage.length().0 / 10)
     }
 
     /// Returns whether an outage is going on at the end of the record.

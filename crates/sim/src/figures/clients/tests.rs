@@ -59,9 +59,10 @@ fn an_outage_lasts_while_no_write_can_be_saved() {
     let check = |lines: &str, expected: &[(u64, u64, Option<Obstacle>)]| {
         let record = record_of(&play(lines));
         let outages = record.list_outages(whole(&record), Micros(0));
-        let found = Vec::from_iter(
-            outages.iter().map(|it| (it.from.0 / 1_000, it.to.0 / 1_000, record.find_obstacle(*it))),
-        );
+        let found =
+            Vec::from_iter(outages.iter().map(|it| {
+                (it.from.0 / 1_000, it.to.0 / 1_000, record.find_obstacle(*it).map(|(why, _)| why))
+            }));
         assert_eq!(found, expected, "{lines}");
         assert_eq!(record.summarize(whole(&record)).outages, expected.len(), "{lines}");
     };
