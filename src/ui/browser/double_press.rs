@@ -81,7 +81,7 @@ fn is_double(first: &MouseEvent, second: &MouseEvent) -> bool {
 }
 
 fn find_button(event: &MouseEvent) -> Option<Button> {
-    let button = closest(event, "button, a[href], summary")?;
+    let button = closest(event, "button,a[href],summary")?;
     if button.class_name().split(' ').any(|class| class == REPEATS) {
         return Some(Button::Repeating(button));
     }
