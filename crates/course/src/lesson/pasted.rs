@@ -1,7 +1,7 @@
 //! Reads what a class has handed in: mails, a form's export, a typed list, or several files of those.
 //!
 //! A [hand-in](super::hand_in) names its student, so the text around it plays no part. A result code that stands alone names
-//! nobody. It is kept with its row of a [`table`], or else with the text on its own line. Nothing here decides who a student
+//! nobody. It is kept with its row of a table, or else with the text on its own line. Nothing here decides who a student
 //! is; the [marks](super::marks) do.
 
 mod codes;
