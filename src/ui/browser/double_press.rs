@@ -59,7 +59,9 @@ fn check(previous: &mut Option<Press>, second: &MouseEvent, send: &Callback<Msg>
     let is_in = |event, selector| closest(event, selector).is_some();
     // A tool has more to press than buttons.
     let has_opened = is_in(&first.event, ".field, .history") && is_in(second, ".press-menu, .tool");
-    if has_opened || button.is_some() && button != first.button {
+    // What is drawn on the ring handles a double press itself.
+    let is_new = button.is_some() && button != first.button && !is_in(second, ".hit");
+    if has_opened || is_new {
         second.prevent_default();
         second.stop_immediate_propagation();
         if is_in(&first.event, ".comparison .hit[data-server]") {
