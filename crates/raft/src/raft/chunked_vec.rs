@@ -52,7 +52,7 @@ impl<T: Clone> ChunkedVec<T> {
         self.rest_of_page(index).first()
     }
 
-    /// Returns the items from `index` to the end of their page; none if `index` is past the end.
+    /// Returns the items from `index` to the end of their page. The slice is empty if `index` is past the end.
     #[inline]
     fn rest_of_page(&self, index: usize) -> &[T] {
         let at = index + self.skipped;
