@@ -19,10 +19,15 @@ use crate::minify::minify_scripts;
 use crate::page::copy;
 
 /// The compiler's flags for a page that is split.
-const SPLITTING_FLAGS: [&str; 1] = [
+const SPLITTING_FLAGS: [&str; 4] = [
     // Splitting the data needs relocations. wasm-opt's warning about them is harmless: they are read from the linker's output
     // and not shipped.
     "-Clink-arg=--emit-relocs",
+    // Each function belongs to one part. LLVM inlines almost any function that has only one caller, which would carry code
+    // into that caller's part. Its bonus for such a function is fixed, so all other costs and limits are multiplied by 160.
+    "-Cllvm-args=--inline-instr-cost=800",
+    "-Cllvm-args=--inline-call-penalty=4000",
+    "-Cllvm-args=--inline-threshold=800",
 ];
 
 pub(crate) fn add_splitting_flags(build: &mut Command) {

@@ -66,6 +66,17 @@ pub fn divide(whole: &SourceModule, parts: &[&[u32]], linked: &LinkerInfo) -> Ou
     Ok(data)
 }
 
+/// Returns the destructors of the trait objects that these functions can create.
+pub fn find_destructors(whole: &SourceModule, functions: &[u32], linked: &LinkerInfo) -> Outcome<Vec<u32>> {
+    let mut destructors = Vec::new();
+    for &function in functions {
+        for number in possible_addresses(whole, function)? {
+            destructors.extend(linked.destructors.get(&number).and_then(|slot| whole.pointers.get(slot)));
+        }
+    }
+    Ok(destructors)
+}
+
 /// Returns the chunk without the zeros at its ends, or `None` if nothing else is left. Memory begins as zeros, and the
 /// padding between objects would otherwise cost the first part a thousand segments.
 fn trim_zeros(at: u32, bytes: &[u8]) -> Option<Chunk> {

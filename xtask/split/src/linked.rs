@@ -23,6 +23,8 @@ pub struct LinkerInfo {
     pub data_pointers: BTreeMap<u32, Vec<Object>>,
     /// The objects pointed to from outside any object.
     pub root_objects: Vec<Object>,
+    /// The table slot of the destructor in each vtable, by the vtable's address.
+    pub destructors: BTreeMap<u32, u32>,
 }
 
 /// The raw contents of the relevant sections.
@@ -30,6 +32,8 @@ pub struct LinkerInfo {
 struct RawSections {
     /// The index of the data section.
     section: u32,
+    /// The data section's offset in the file. Its parts and relocations count from there.
+    offset: usize,
     parts: Vec<(Range<usize>, u32)>,
     /// The defined data symbols, by index.
     symbols: BTreeMap<u32, Object>,
@@ -59,7 +63,12 @@ impl LinkerInfo {
             linked.add(object);
         }
         for (section, relocation) in &read.relocations {
-            linked.relocate(&read, *section, relocation);
+            match relocation.ty {
+                RelocationType::TableIndexI32 if *section == read.section => {
+                    linked.add_destructor(&read, &bytes[read.offset..], relocation.offset as usize);
+                }
+                _ => linked.relocate(&read, *section, relocation),
+            }
         }
         Ok(linked)
     }
@@ -83,15 +92,28 @@ impl LinkerInfo {
                 self.code_pointers.entry(pointer).or_default().push(object.clone());
             }
             MemoryAddrI32 if section == read.section => {
-                let position = relocation.offset as usize;
-                let part = read.parts.iter().find(|(part, _)| part.contains(&position));
-                let address = part.map(|(part, address)| address + (position - part.start) as u32);
-                match address.and_then(|address| self.object_at(address)) {
+                match read
+                    .find_address(relocation.offset as usize)
+                    .and_then(|address| self.object_at(address))
+                {
                     Some(holder) => self.data_pointers.entry(holder.start).or_default().push(object.clone()),
                     None => self.root_objects.push(object.clone()),
                 }
             }
             _ => {}
+        }
+    }
+
+    /// Notes the function pointer at this position of the data section, if a vtable begins there. A vtable has the
+    /// destructor, the size and the alignment of a type, and then its methods.
+    fn add_destructor(&mut self, read: &RawSections, section: &[u8], position: usize) {
+        let Some(address) = read.find_address(position).filter(|it| self.objects.contains_key(it)) else {
+            return;
+        };
+        if let [slot, _size, alignment, ..] = section[position..].as_chunks().0
+            && u32::from_le_bytes(*alignment).is_power_of_two()
+        {
+            self.destructors.insert(address, u32::from_le_bytes(*slot));
         }
     }
 
@@ -103,10 +125,16 @@ impl LinkerInfo {
 }
 
 impl RawSections {
+    /// Returns the address in memory of a position in the data section.
+    fn find_address(&self, position: usize) -> Option<u32> {
+        let (part, address) = self.parts.iter().find(|(part, _)| part.contains(&position))?;
+        Some(address + (position - part.start) as u32)
+    }
+
     fn read_payload(&mut self, payload: Payload) -> Outcome {
         match payload {
             Payload::DataSection(parts) => {
-                let section = parts.range().start;
+                self.offset = parts.range().start;
                 for part in parts {
                     let part = part?;
                     let DataKind::Active { offset_expr, .. } = part.kind else {
@@ -115,7 +143,7 @@ impl RawSections {
                     let Operator::I32Const { value } = offset_expr.get_operators_reader().read()? else {
                         return Err("a data segment without a constant offset".into());
                     };
-                    let end = part.range.end - section;
+                    let end = part.range.end - self.offset;
                     self.parts.push((end - part.data.len()..end, value as u32));
                 }
             }

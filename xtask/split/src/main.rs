@@ -85,7 +85,10 @@ fn divide(bytes: &[u8], linked: &LinkerInfo, ran: &str) -> Outcome<Vec<Vec<u8>>>
         (0..whole.bodies.len()).map(|body| homes.get(&body).copied().unwrap_or(last)).collect();
     // Yew's scheduler yields with `setTimeout`. Its queues are B-trees, which a slow device fills and rebalances in
     // ways that no profile is sure to see.
-    whole.keep_callees_with(&whole.find_users_of_import("_setTimeout_")?, &mut homes)?;
+    for user in whole.find_users_of_import("_setTimeout_")? {
+        whole.keep_callees_in(homes[(user - whole.imported) as usize], &[user], &mut homes)?;
+    }
+    keep_destructors(&whole, linked, last, &mut homes)?;
     let plan = whole.plan(last + 1, &whole.keep_small_with_callers(&homes)?)?;
     let own: Vec<&[u32]> = plan.parts.iter().map(|part| &part.defined[..]).collect();
     let data = data::divide(&whole, &own, linked)?;
@@ -94,6 +97,24 @@ fn divide(bytes: &[u8], linked: &LinkerInfo, ran: &str) -> Outcome<Vec<Vec<u8>>>
         _ => rest::encode_part(&whole, &plan, number, data),
     };
     data.iter().enumerate().map(part).collect()
+}
+
+/// Moves the destructors of the trait objects that an early part creates into that part. Timing decides whether a closure is
+/// called or dropped, as when Yew replaces an effect that hasn't run yet, so no profile is sure to see both.
+///
+/// What the destructors call only stays out of the last part, because it would make the first part a tenth larger.
+fn keep_destructors(whole: &SourceModule, linked: &LinkerInfo, last: usize, homes: &mut [usize]) -> Outcome {
+    let mut all = Vec::new();
+    for part in 0..last {
+        let own = (whole.imported..).zip(&*homes).filter(|(_, home)| **home == part);
+        let own: Vec<u32> = own.map(|(function, _)| function).collect();
+        for destructor in data::find_destructors(whole, &own, linked)? {
+            let home = &mut homes[(destructor - whole.imported) as usize];
+            *home = part.min(*home);
+            all.push(destructor);
+        }
+    }
+    whole.keep_callees_in(last - 1, &all, homes)
 }
 
 /// Validates a module and writes it.

@@ -76,8 +76,19 @@ fn a_function_keeps_all_that_it_can_call_except_what_never_returns() {
     let recursive = [I::LocalGet(0), I::Call(2), I::Call(1), I::End];
     let bytes = module_of(&[&caller, &recursive, &leaf, &leaf, &leaf]);
     let mut homes = [0, 2, 1, 2, 2];
-    SourceModule::read(&bytes).unwrap().keep_callees_with(&[0], &mut homes).unwrap();
+    SourceModule::read(&bytes).unwrap().keep_callees_in(0, &[0], &mut homes).unwrap();
     assert_eq!(homes, [0, 0, 0, 2, 2]);
+}
+
+#[test]
+fn a_destructor_comes_with_the_code_that_names_its_vtable() {
+    let leaf = [I::LocalGet(0), I::End];
+    let destructor = [I::LocalGet(0), I::Call(2), I::End];
+    let bytes = module_of(&[&[I::I32Const(100), I::End], &destructor, &leaf, &leaf]);
+    let linked = LinkerInfo { destructors: [(100, 2), (120, 4)].into(), ..LinkerInfo::default() };
+    let mut homes = [0, 2, 2, 2];
+    crate::keep_destructors(&SourceModule::read(&bytes).unwrap(), &linked, 2, &mut homes).unwrap();
+    assert_eq!(homes, [0, 0, 1, 2]);
 }
 
 #[test]

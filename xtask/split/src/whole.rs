@@ -204,19 +204,17 @@ impl<'a> SourceModule<'a> {
         Ok(adjusted)
     }
 
-    /// Moves all that these functions can call directly into their part, except what never returns, such as a panic.
-    pub fn keep_callees_with(&self, callers: &[u32], homes: &mut [usize]) -> Outcome {
-        let body = |function: u32| (function - self.imported) as usize;
-        for &caller in callers {
-            let home = homes[body(caller)];
-            let mut reached = BTreeSet::from([caller]);
-            let mut unread = vec![caller];
-            while let Some(function) = unread.pop() {
-                homes[body(function)] = homes[body(function)].min(home);
-                for called in self.list_returning_callees(function)? {
-                    if called >= self.imported && reached.insert(called) {
-                        unread.push(called);
-                    }
+    /// Moves these functions, and all that they can call directly, from later parts into this one. What never returns, such
+    /// as a panic, stays where it is.
+    pub fn keep_callees_in(&self, part: usize, callers: &[u32], homes: &mut [usize]) -> Outcome {
+        let mut reached = BTreeSet::from_iter(callers.iter().copied());
+        let mut unread = callers.to_vec();
+        while let Some(function) = unread.pop() {
+            let home = &mut homes[(function - self.imported) as usize];
+            *home = part.min(*home);
+            for called in self.list_returning_callees(function)? {
+                if called >= self.imported && reached.insert(called) {
+                    unread.push(called);
                 }
             }
         }

@@ -51,7 +51,8 @@ const REAL_TIMING: &str = "Storage.prototype.setItem = () => {};
         event.stopImmediatePropagation();
         setTimeout(() => dispatchEvent(new Event('more')), delay);
     }, { capture: true, once: true });";
-const SECOND_PART_DELAYS_MS: [u32; 2] = [0, 300];
+/// The delay of the second part in milliseconds, and how many times the processor is slowed down.
+const REAL_DEVICES: [(u32, u32); 2] = [(0, 1), (600, 4)];
 
 /// Approximate simulated frame intervals in milliseconds. Only a frame's last event gets a caption, so short
 /// frames cover more captions.
@@ -126,7 +127,8 @@ fn main() {
         let begin = collect_coverage(&page, true).await;
         let mut soon: BTreeSet<u32> = begin.union(&collect_coverage(&page, false).await).copied().collect();
         for screen in &SCREENS {
-            for delay in SECOND_PART_DELAYS_MS {
+            for (delay, slowdown) in REAL_DEVICES {
+                page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowdown })).await;
                 soon.extend(visit_in_real_time(&page, screen, delay).await);
             }
         }
