@@ -51,12 +51,13 @@ const NOT_IN_FIREFOX: [&str; 33] = [
     "stage::no_text",
 ];
 
-/// The journeys that `cargo xtask test --all` repeats in Firefox: those that depend most on the browser.
-pub(crate) const MAIN_IN_FIREFOX: [&str; 7] =
-    ["free_play::", "release_build::", "embed::", "files::", "notes::", "keyboard::", "gestures::"];
+/// The short journeys that always run in Firefox and WebKit too.
+pub(crate) const IN_EVERY_BROWSER: [&str; 3] =
+    ["free_play::", "saved_work::", "lessons::homework_is_handed_in"];
 
-/// The short journey that always runs in Firefox and WebKit too.
-pub(crate) const IN_EVERY_BROWSER: &str = "free_play::";
+/// The further journeys that `cargo xtask test --all` repeats in Firefox: those that depend most on the browser.
+pub(crate) const MORE_IN_FIREFOX: [&str; 6] =
+    ["release_build::", "embed::", "files::", "notes::", "keyboard::", "gestures::"];
 
 /// Creates the command for the journeys. They run in sequence, because they may share one browser.
 fn on_page(page: &str) -> Command {
@@ -77,11 +78,11 @@ pub fn in_firefox(names: &[&str]) -> Outcome<Command> {
     Ok(in_one_browser(&journeys))
 }
 
-/// Creates the command for the journeys of free play in WebKit, on the release page. WebKit has no headless mode, so it
+/// Creates the command for the short journeys in WebKit, on the release page. WebKit has no headless mode, so it
 /// gets a virtual display.
 pub fn in_webkit(driver: &Path) -> Command {
     let mut journeys = on_page(RELEASE_FOLDER);
-    journeys.arg(IN_EVERY_BROWSER).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
+    journeys.args(IN_EVERY_BROWSER).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
     let mut display = command("xvfb-run");
     display.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
     wrap(display, &journeys)

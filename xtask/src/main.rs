@@ -49,7 +49,7 @@ cargo xtask serve [--release] [--port N] [--open]   set up what is missing, buil
 cargo xtask build [--release]                       set up what is missing, build the page into dist/
 cargo xtask build --release --dist FOLDER           the same, into another folder
 cargo xtask test                                    the native tests, which need only Rust
-cargo xtask test --browser [--no-native]            also the lints of JavaScript and CSS, all journeys in Chromium, and one in Firefox and WebKit
+cargo xtask test --browser [--no-native]            also the lints of JavaScript and CSS, all journeys in Chromium, and some in Firefox and WebKit
 cargo xtask test --trunk [--no-native]              also the WebAssembly tests, and the release page built by Trunk
 cargo xtask test --all [--no-native]                also the npm package, more in Firefox, the installations and a rehearsed release
 cargo xtask long-runs                               the random runs and searches of the native tests at their full size, optimised

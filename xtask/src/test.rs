@@ -214,17 +214,18 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_o
 /// Creates the commands for the journeys in Firefox and WebKit, as far as these browsers are installed.
 fn other_browser_commands(sections: &mut Sections, tiers: &Tiers) -> Outcome<Vec<Command>> {
     let mut commands = Vec::new();
-    let in_firefox: &[&str] =
-        if tiers.all { &journeys::MAIN_IN_FIREFOX } else { &[journeys::IN_EVERY_BROWSER] };
+    let mut in_firefox = journeys::IN_EVERY_BROWSER.to_vec();
+    if tiers.all {
+        in_firefox.extend(journeys::MORE_IN_FIREFOX);
+    }
     match browser::has_firefox() {
-        true => commands.push(journeys::in_firefox(in_firefox)?),
+        true => commands.push(journeys::in_firefox(&in_firefox)?),
         false => sections.leave_out("the journeys in Firefox, which is not on the path"),
     }
     match browser::find_webkit_driver() {
         Some(driver) => commands.push(journeys::in_webkit(&driver)),
-        None => {
-            sections.leave_out("free play in WebKit, which needs Debian's webkit2gtk-driver, xvfb and xauth")
-        }
+        None => sections
+            .leave_out("the journeys in WebKit, which need Debian's webkit2gtk-driver, xvfb and xauth"),
     }
     Ok(commands)
 }

@@ -85,6 +85,11 @@ impl Page {
         self.client.goto(address).await.expect("the address opens");
     }
 
+    /// Reloads the page, as the browser's button does.
+    pub async fn reload(&self) {
+        self.client.refresh().await.expect("the page reloads");
+    }
+
     /// Returns the current URL.
     pub async fn address(&self) -> String {
         self.client.current_url().await.expect("a page has an address").to_string()

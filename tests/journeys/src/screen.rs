@@ -53,13 +53,17 @@ impl Page {
     /// Reloads the page on the given screen with empty local storage.
     pub async fn reload_on_screen(&self, screen: &Screen, theme: &str) {
         self.emulate_screen(screen, theme).await;
-        let address = self.address().await;
+        self.open_as_new_visitor(&self.address().await).await;
+    }
+
+    /// Opens an address of the site with nothing stored in the browser.
+    pub async fn open_as_new_visitor(&self, address: &str) {
         // Clear storage from another document of the same origin, because the page saves its run as it
         // unloads.
-        let beside = url::Url::parse(&address).and_then(|address| address.join("boot.js"));
+        let beside = url::Url::parse(address).and_then(|address| address.join("boot.js"));
         self.navigate(beside.expect("an address").as_str()).await;
-        let _: Value = self.eval("localStorage.clear()", vec![]).await;
-        self.navigate(&address).await;
+        let _: Value = self.eval("localStorage.clear(); sessionStorage.clear()", vec![]).await;
+        self.navigate(address).await;
         self.wait_for("the page", async |page| (page.count(".open-menu").await == 1).then_some(())).await;
     }
 
@@ -90,11 +94,17 @@ impl Page {
         self.eval("return document.querySelector('[data-run]').dataset.run", vec![]).await
     }
 
+    /// Gives a file to the field that matches a selector. The path must be absolute.
+    pub async fn choose_file(&self, selector: &str, file: &Path) {
+        let field =
+            self.wait_for(selector, async |page| page.client().find(Locator::Css(selector)).await.ok());
+        field.await.send_keys(&file.to_string_lossy()).await.expect("it takes a file");
+    }
+
     async fn import(&self, file: &Path) {
         let file = file.canonicalize().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         self.open_runs().await;
-        let field = self.client().find(Locator::Css("#import")).await.expect("runs can be imported");
-        field.send_keys(&file.to_string_lossy()).await.expect("it takes a file");
+        self.choose_file("#import", &file).await;
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         self.wait_for("the imported run", async |page| page.run_name().await.contains(&name).then_some(()))
             .await;

@@ -39,6 +39,7 @@ mod puzzles;
 mod release_build;
 mod ring;
 mod room;
+mod saved_work;
 mod screen_reader;
 mod screens;
 mod stage;
