@@ -143,7 +143,10 @@ impl<T: Clone> ChunkedVec<T> {
     /// Moves the tail, which is full, into the last volume.
     #[cold]
     fn close_page(&mut self) {
-        let page = Tail::make_mut(&mut self.tail).drain(..).collect();
+        let tail = Tail::make_mut(&mut self.tail);
+        // This moves the items in one piece, where `drain` would move them one by one.
+        let page = Arc::from(std::mem::take(tail));
+        tail.reserve_exact(ITEMS_PER_PAGE);
         let full = Arc::make_mut(&mut self.full);
         match full.last_mut().filter(|volume| volume.len() < PAGES_PER_VOLUME) {
             Some(volume) => Arc::make_mut(volume).push(page),

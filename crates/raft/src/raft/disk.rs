@@ -54,7 +54,7 @@ impl Server {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn begin_write(&mut self, write: Write, context: &mut StepContext) {
         let id = self.next_write;
         self.next_write = WriteId(id.0 + 1);

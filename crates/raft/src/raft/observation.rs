@@ -230,6 +230,22 @@ impl Observer<'_> {
             record_followup(checks, make());
         }
     }
+
+    /// Adds the note with which these effects end to the latest check, if somebody watches.
+    #[inline(always)]
+    pub(super) fn follow_last_note(&mut self, effects: &[Effect]) {
+        if let Some(checks) = &mut self.0 {
+            record_last_note(checks, effects);
+        }
+    }
+}
+
+#[cold]
+#[inline(never)]
+fn record_last_note(checks: &mut Vec<Checked>, effects: &[Effect]) {
+    if let Some(Effect::Note(note)) = effects.last() {
+        record_followup(checks, Followup::Noted(note.clone()));
+    }
 }
 
 #[cold]

@@ -51,6 +51,7 @@ impl Server {
     }
 
     /// Puts an entry at the end of the leader's log, stamped with its clock.
+    #[inline]
     pub(super) fn append(&mut self, payload: Payload, context: &mut StepContext) -> Index {
         let last_stamp = self.log.get(self.log.last_index()).map_or(Time(0), |e| e.stamp);
         let stamp = context.now.max(last_stamp);

@@ -59,8 +59,8 @@ impl<'a> StepContext<'a> {
 
     #[inline]
     pub(super) fn note(&mut self, note: Note) {
-        self.observer.follow_up(|| Followup::Noted(note.clone()));
-        self.effects.push(Effect::Note(note));
+        self.effects.extend([Effect::Note(note)]);
+        self.observer.follow_last_note(self.effects);
     }
 
     pub(super) fn send(&mut self, to: ServerId, message: Message) {
