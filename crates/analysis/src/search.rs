@@ -86,6 +86,12 @@ impl Task {
         matches!(self.rule, Some(Rule::KeepLogBehindSnapshot | Rule::IgnoreOldSnapshot))
     }
 
+    /// Whether the log should hold only writes. Without this rule an entry lands at the wrong index, which shows in the data
+    /// only if that entry is a write.
+    fn needs_only_writes(&self) -> bool {
+        self.rule == Some(Rule::LogMatchingCheck)
+    }
+
     /// Whether the rule only matters with leases.
     fn needs_lease(&self) -> bool {
         matches!(self.rule, Some(Rule::LeaseWithinTimeout | Rule::TransferEndsLease))

@@ -161,6 +161,8 @@ fn random_weights(task: &Task, dice: &mut Dice) -> [u64; KIND_COUNT] {
                 dice.pick(&[2, 4, 8])
             }
             Kind::Write | Kind::Read if task.clients_matter() => dice.pick(&[2, 4, 8]),
+            Kind::Write if task.needs_only_writes() => dice.pick(&[4, 8]),
+            Kind::MembershipChange | Kind::Read if task.needs_only_writes() => 0,
             Kind::Write => dice.pick(&[0, 2, 4]),
             // Time must pass for a lease to run out.
             Kind::Wait if task.needs_lease() => dice.pick(&[0, 1, 3]),
@@ -183,7 +185,7 @@ fn random_settings(weights: &[u64; KIND_COUNT], task: &Task, dice: &mut Dice) ->
             all.push(setting);
         }
     };
-    some(2, Setting::Noop(false));
+    some(if task.needs_only_writes() { 1 } else { 2 }, Setting::Noop(false));
     some(4, Setting::MaxBatch(1));
     some(4, Setting::MaxInflight(3));
     some(if slow { 2 } else { 20 }, Setting::EarlySend(true));

@@ -179,6 +179,12 @@ fn describe_rival_commits(cluster: &Cluster) -> Option<Phrase> {
     })
 }
 
+/// Returns whether *Data* shows that servers have applied different entries. Entries can differ in what no key shows, such as
+/// their time.
+pub fn shows_in_data(cluster: &Cluster) -> bool {
+    Data::of(cluster, true, &Sight::default()).agreement == Agreement::Disagree
+}
+
 /// Says what has happened to whom.
 fn describe(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Phrase {
     let described = match (violation.invariant, &violation.servers[..], violation.index) {
@@ -194,10 +200,7 @@ fn describe(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Phras
         (Invariant::LogMatching, &[a, b], _) if a != b => Some(phrase!("harm.logs", a = a, b = b)),
         (Invariant::StateMachineSafety, &[a, b], Some(index)) => Some(match a == b {
             true => phrase!("harm.reapplied", s = a, index = index),
-            // Entries can differ in what no key shows, such as their time. *Data* then says that all agree.
-            false if Data::of(cluster, true, &Sight::default()).agreement != Agreement::Disagree => {
-                phrase!("harm.differ.unseen", a = a, b = b, index = index)
-            }
+            false if !shows_in_data(cluster) => phrase!("harm.differ.unseen", a = a, b = b, index = index),
             false => phrase!("harm.differ", a = a, b = b, index = index),
         }),
         (Invariant::CommittedStays, &[s], Some(index)) => Some(phrase!("harm.early", s = s, index = index)),

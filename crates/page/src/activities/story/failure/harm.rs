@@ -7,6 +7,7 @@ use crate::facts;
 use crate::raft::log::Payload;
 use crate::raft::rules::Rule;
 use crate::sim::event::{Event, EventDetail, Outcome};
+use crate::story::harm::shows_in_data;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -26,6 +27,9 @@ pub(super) fn describe_harm(
         (Invariant::LeaderCompleteness, ..) => describe_loss(run, violation, played),
         (Invariant::StateMachineSafety, &[a, b], _, Some(index)) if a == b => {
             Some(phrase!("found.harm.changed", s = a, index = index))
+        }
+        (Invariant::StateMachineSafety, &[a, b], _, Some(index)) if !shows_in_data(&end.cluster) => {
+            Some(phrase!("harm.differ.unseen", a = a, b = b, index = index))
         }
         (Invariant::StateMachineSafety, &[a, b], _, Some(index)) => {
             Some(phrase!("found.harm.differ", a = a, b = b, index = index))

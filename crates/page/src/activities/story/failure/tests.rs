@@ -61,7 +61,10 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
         // A story that ends with two leaders, or with copies that differ, may break Leader Completeness on its way.
         let witness = &player.checked().witness;
         let ends_otherwise = witness.violated(Invariant::ElectionSafety)
-            || captions.last().unwrap().starts_with("The copies differ!");
+            || captions.last().unwrap().starts_with("The copies differ!")
+            || captions.last().unwrap().contains("no key shows it");
+        let claims_difference = captions.last().unwrap().starts_with("The copies differ!");
+        assert!(!claims_difference || crate::story::harm::shows_in_data(&end.cluster), "{}", info.id);
         let loses_entry = witness.violated(Invariant::LeaderCompleteness) && !ends_otherwise;
         let ending = if UNANSWERED.contains(&info.rule) { " is lost! " } else { "got OK for it" };
         let shows_loss =
