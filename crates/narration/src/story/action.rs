@@ -89,7 +89,9 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let hint = match target {
         Some(target) if scene.is_split() => phrase!("story.write.split", s = target),
         Some(_) if scene.voters.len() == 1 => phrase!("story.write.alone"),
-        Some(target) if will_copy(cluster, target) => phrase!("story.write.hint"),
+        Some(target) if scene.stuck_leader().is_none() && will_copy(cluster, target) => {
+            phrase!("story.write.hint")
+        }
         Some(_) => phrase!("story.uncertain"),
         None => phrase!("story.write.waits"),
     };

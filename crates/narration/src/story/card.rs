@@ -10,11 +10,12 @@ mod servers;
 use super::headline::describe_succession;
 use super::health::describe_doubt;
 use super::last_action::{ActionKind, LastAction};
+use super::news;
 use super::next::{Step, Suggestion};
 use super::scene::Scene;
 use crate::facts::prospects::Doubt;
 use crate::facts::{self, running_server, running_servers};
-use crate::raft::{Index, ServerId, Time};
+use crate::raft::{Index, Micros, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
@@ -22,6 +23,8 @@ use crate::words::language::{Phrase, Slot, phrase};
 
 /// The number of entries at the end of a log that are read to find the previous term.
 const MAX_READ_ENTRIES: usize = 64;
+/// The number of election timeouts after its end for which an action is still explained under the headline.
+const NEWS_IN_ELECTION_TIMEOUTS: u64 = 5;
 /// The general tips that name a server as their example.
 const NAMING_TIPS: [&str; 4] =
     ["card.add.text", "card.heal.elected", "card.heal.stays", "card.why.old_leader"];
@@ -54,7 +57,7 @@ enum Line {
     Status,
     /// The answer to a question that a newcomer has at this moment, such as why there is a leader.
     Answer(Phrase),
-    /// None, because the card only says what the headline has said.
+    /// None, because the card only says what the headline has said, or because the action is long over.
     Nothing,
 }
 
@@ -115,6 +118,9 @@ impl Card {
         if is_about_network && cluster.settings.link.loss.0 > 0 {
             card = Card { is_your_turn: false, status: now.describe_leader(), ..card }
                 .with_button(phrase!("card.stop_loss"), Statement::Set(vec![Setting::Loss(Share(0))]));
+        }
+        if card.buttons.is_empty() && now.is_long_over(action) {
+            card = card.with_line(Line::Nothing);
         }
         // The cure stays one press away, whatever the user does meanwhile.
         let lacks_cure = |id: &ServerId| card.buttons.iter().all(|it| it.statement != Statement::Kill(*id));
@@ -183,6 +189,23 @@ impl Card {
 }
 
 impl Situation<'_> {
+    /// Returns whether the run has moved on since an action ended, so that its explanation isn't about this moment.
+    fn is_long_over(&self, action: &LastAction) -> bool {
+        // While nobody leads, the last fault is still the reason for that.
+        let is_settled = matches!(action.kind, ActionKind::Request(..)) || self.settled_leader().is_some();
+        let Some(end) = action.find_end().filter(|_| is_settled) else { return false };
+        let longest_timeout = self.cluster.settings.server.election_timeout.1;
+        self.cluster.now >= end + Micros(NEWS_IN_ELECTION_TIMEOUTS.saturating_mul(longest_timeout.0))
+            || self.has_expiry_since(end)
+    }
+
+    /// Returns whether a key has expired after this time, or is expiring now.
+    fn has_expiry_since(&self, time: Time) -> bool {
+        let leader = self.scene.working_leader().and_then(|id| running_server(self.cluster, id));
+        leader.is_some_and(|leader| news::find_expiring_key(self.cluster, leader).is_some())
+            || facts::recent_expiries(self.cluster).next_back().is_some_and(|expiry| expiry.at > time)
+    }
+
     /// Returns the leader that reaches a majority and isn't about to step down.
     fn settled_leader(&self) -> Option<ServerId> {
         self.scene.working_leader().filter(|leader| describe_succession(self.cluster, *leader).is_none())

@@ -69,6 +69,7 @@ fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
         describe_succession(cluster, leader)
             .or_else(|| news::describe_old_leader(cluster, server))
             .or_else(|| describe_write(cluster, scene, leader))
+            .or_else(|| news::describe_expiry(cluster, server))
             .or_else(|| describe_catch_up(cluster, server))
             .or_else(|| describe_absent_joiner(cluster, leader))
             .or_else(|| describe_removal(cluster, server))

@@ -100,6 +100,28 @@ impl<'a> LastAction<'a> {
         })
     }
 
+    /// Returns when the action had run its course; `None` while its request or its change is under way.
+    pub(super) fn find_end(&self) -> Option<Time> {
+        match self.kind {
+            ActionKind::Request(_, call) => call.end.as_ref().map(|end| end.at),
+            ActionKind::Add { request, .. }
+            | ActionKind::Transfer(request, _)
+            | ActionKind::Change(request) => {
+                matches!(request.state, ChangeState::Done | ChangeState::NotDone(_))
+                    .then_some(request.updated_at)
+            }
+            ActionKind::Stop(_)
+            | ActionKind::Start(_)
+            | ActionKind::Resume(_)
+            | ActionKind::Cut(_)
+            | ActionKind::Heal { .. }
+            | ActionKind::SlowDown(_)
+            | ActionKind::Remove(_)
+            | ActionKind::Other(..)
+            | ActionKind::Unknown => Some(self.at),
+        }
+    }
+
     /// Returns the action for a button that was pressed on real servers. Their recording has only its effects.
     pub fn of_button(cluster: &'a Cluster, action: super::Action) -> LastAction<'a> {
         use super::{Action, Scene, writes};

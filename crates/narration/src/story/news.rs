@@ -1,19 +1,21 @@
 //! What has just happened and needs explaining, although nothing is wrong: an old leader gives way, a request is
-//! repeated, a read gets an old value, or a message arrives late. Headline, card and *Why?* share these sentences.
+//! repeated, a key expires, a read gets an old value, or a message arrives late. Headline, card and *Why?* share these sentences.
 
+use super::effects::describe_expiries;
 use super::writes::{latest_write, recent_writes};
 use crate::facts::{self, Freshness, OldLeader, Repeat, Reply, Trace};
-use crate::raft::Micros;
 use crate::raft::server::Server;
+use crate::raft::{Micros, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::Statement;
+use crate::store::{Bytes, text};
 use crate::story::commands::name_lost_briefly;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
-/// The number of heartbeats for which it is news that an old leader has stepped down.
+/// The number of heartbeats for which it is news that an old leader has stepped down, or that a key has expired.
 const NEWS_IN_HEARTBEATS: u64 = 3;
 /// The number of events after a release among which the released messages are looked for.
 const MAX_EVENTS_AFTER_RELEASE: usize = 200;
@@ -25,11 +27,9 @@ pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<
     let s = match old_leader {
         OldLeader::AboutToStepDown(server) => server,
         OldLeader::SteppedDown { server, at, event, .. } => {
-            let is_recent =
-                cluster.now < at + Micros(NEWS_IN_HEARTBEATS * cluster.settings.server.heartbeat.0);
             let has_newer_request = writes.first().is_some_and(|(_, call)| call.invoked_in > event)
                 || facts::recent_changes(cluster).any(|change| change.event > event);
-            (is_recent && !has_newer_request).then_some(server)?
+            (is_news(cluster, at) && !has_newer_request).then_some(server)?
         }
     };
     let own = writes.iter().filter(|(_, call)| call.asked == s);
@@ -66,6 +66,27 @@ pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<
             what = name_lost_briefly(&write.call.operation.command)
         ),
     })
+}
+
+/// Says that the leader's last entry lets a key expire, or has just done so; `None` if that entry is about something else.
+pub(super) fn describe_expiry(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
+    if let Some(key) = find_expiring_key(cluster, leader) {
+        return Some(phrase!("result.overdue.expiring", key = text::name(&key)));
+    }
+    let expiry = facts::recent_expiries(cluster).next_back()?;
+    (expiry.index == leader.log.last_index() && is_news(cluster, expiry.at))
+        .then(|| describe_expiries(&[expiry]))
+}
+
+/// Returns a key that expires with the leader's last entry, until a server has applied that entry.
+pub(super) fn find_expiring_key(cluster: &Cluster, leader: &Server) -> Option<Bytes> {
+    let index = leader.log.last_index();
+    let entry = leader.log.get(index).filter(|_| index > cluster.highest_applied())?;
+    facts::find_expiring_keys(cluster, index, entry).map(|(key, _)| key)
+}
+
+fn is_news(cluster: &Cluster, happened_at: Time) -> bool {
+    cluster.now < happened_at + Micros(NEWS_IN_HEARTBEATS * cluster.settings.server.heartbeat.0)
 }
 
 /// Returns the latest write, if the leader's last entry is a repeat of it.

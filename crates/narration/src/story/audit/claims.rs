@@ -95,6 +95,7 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
     };
     about_leader(facts, &slots)
         .or_else(|| about_faults(facts, &slots))
+        .or_else(|| about_expiry(facts, phrase.name))
         .or_else(|| about_chance(facts, &slots))
         .or_else(|| about_members(facts, &slots))
         .or_else(|| outcomes::about_change(facts, facts.record.changes.last()?, phrase.name))
@@ -109,6 +110,23 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
 fn is_named(request: &Request, words: &str) -> bool {
     words.strip_prefix(&request.label).is_some_and(|rest| rest.is_empty() || rest.starts_with(" (#"))
         || request.lost_labels.iter().any(|it| it[..] == words[..])
+}
+
+/// Checks the sentences about keys that expire with the leader's last entry.
+fn about_expiry(facts: &Facts, name: &str) -> Option<bool> {
+    let host = facts.cluster.machines.get(&facts.leader()?)?.host.as_ref()?;
+    let last = host.server.log.last_index();
+    match name {
+        "console.expired" => Some(facts.record.expired_at == last),
+        "result.overdue.expiring" => {
+            let stamp = host.server.log.get(last)?.stamp;
+            Some(
+                facts.record.expired_at < last
+                    && host.store.next_deadline().is_some_and(|due| due <= stamp.0),
+            )
+        }
+        _ => None,
+    }
 }
 
 fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {

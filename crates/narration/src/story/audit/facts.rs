@@ -66,6 +66,8 @@ pub(super) struct Record {
     pub sent_log: BTreeSet<(ServerId, Party)>,
     /// The leaders that have stepped down at some time.
     pub deposed: BTreeSet<ServerId>,
+    /// The highest index at which a store has let keys expire; zero if none has.
+    pub expired_at: Index,
     /// Whether a `hold` of future messages is in force.
     holds: bool,
     /// Whether Raft's guarantees no longer apply, because at some time a rule that protects an invariant was switched
@@ -145,6 +147,8 @@ impl Record {
         for news in &event.news {
             if let EventDetail::Server(id, note) = news {
                 self.add_note(cluster, event.id, *id, note);
+            } else if let EventDetail::Expired { index, .. } = news {
+                self.expired_at = self.expired_at.max(*index);
             } else {
                 self.add_detail(cluster, event, news);
             }
