@@ -48,7 +48,7 @@ pub fn Events(props: &Props) -> Html {
     let scroll = use_scroll_to_current(here, ends);
     let browse = |browse: EventListAction| props.send.reform(move |_: MouseEvent| browse.clone().into());
     html! {
-        <div class="events">
+        <div class={classes!("events", (props.listing.filter != Filter::default()).then_some("is-filtered"))}>
             { filters(props) }
             <p class="found" role="status">{ describe_count(*found, *within, *farther) }</p>
             <div class="event-scroll" ref={scroll}>

@@ -321,19 +321,6 @@ pub fn held_badge() -> Html {
     }
 }
 
-/// Draws the note above a message whose sender has crashed since.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn sent_before_crash() -> Html {
-    html! { <text class="lost-word" y="-16" font-size="13" text-anchor="middle">{ phrase!("pill.before_crash").text() }</text> }
-}
-
-/// Returns the room that a message of this size takes with that note, at the scale `k`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn size_with_crash_note(size: Size, k: f64) -> Size {
-    let width = text_width(phrase!("pill.before_crash").text(), FONT) * k;
-    Size { width: size.width.max(width), height: 4.0 * FONT * k }
-}
-
 /// Draws the stroke through a lost message.
 pub fn lost_cross() -> Html {
     html! {

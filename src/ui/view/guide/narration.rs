@@ -11,8 +11,8 @@ use crate::ui::browser::document;
 use crate::ui::state::model::stops::{Control, Stops};
 use crate::ui::view::stage::use_measure;
 
-/// The height of the padding under a text, in pixels. If no more than this is out of sight, the text has been read.
-const MAX_HIDDEN_PADDING: i32 = 7;
+/// The room under the letters of a line, in pixels. If no more than this is out of sight, the text has been read.
+const MAX_HIDDEN_HEIGHT: i32 = 3;
 /// The height that stays in sight when the page is turned, in pixels, so that no line is skipped.
 const PAGE_OVERLAP: i32 = 26;
 /// The time after *Read on* within which another press is the second half of a double press, in milliseconds.
@@ -99,7 +99,7 @@ pub(crate) fn read_on() -> bool {
 }
 
 fn has_unread_text(window: &Element) -> bool {
-    window.scroll_height() - window.client_height() - window.scroll_top() > MAX_HIDDEN_PADDING
+    window.scroll_height() - window.client_height() - window.scroll_top() > MAX_HIDDEN_HEIGHT
 }
 
 /// Returns the height in which the text scrolls, in pixels. A question that is pinned under the text isn't part of it.

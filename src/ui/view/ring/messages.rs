@@ -15,9 +15,7 @@ use crate::ui::draw::geometry::flight::{Flight, sidestep};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::{MAX_RESTING, Room, Traveller};
 use crate::ui::draw::geometry::{Lane, MIN_TOUCH_SIZE, Plan, Point, Size, TIMER_RADIUS};
-use crate::ui::draw::glyph::message::{
-    EntryLabel, Form, Shape, duplicate_outline, held_badge, hue_of, sent_before_crash, size_with_crash_note,
-};
+use crate::ui::draw::glyph::message::{EntryLabel, Form, Shape, duplicate_outline, held_badge, hue_of};
 use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
 use crate::ui::state::model::time::lost::{self, MAX_DETAILED_MESSAGES};
@@ -84,11 +82,7 @@ impl FlightsProps {
                 route.lane.at(flight.progress(self.now).max(min)),
                 sidestep(&traffic.flights, nth, self.now),
             );
-            let size = match traffic.has_crash_note(nth) {
-                true => size_with_crash_note(route.size, self.plan.message_scale()),
-                false => route.size,
-            };
-            travellers.push(Traveller { lane: route.lane, rect: Rect { center, size } });
+            travellers.push(Traveller { lane: route.lane, rect: Rect { center, size: route.size } });
         }
         let mut places = room.seat(&travellers);
         places.reverse();
@@ -106,12 +100,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
         true => Traffic::default(),
         false => Traffic::of(props, room.get_or_init(|| WordRoom::of(&props.plan))),
     };
-    let drawn: Html = traffic
-        .routes
-        .iter()
-        .enumerate()
-        .map(|(nth, route)| message_box(props, route, traffic.has_crash_note(nth)))
-        .collect();
+    let drawn: Html = traffic.routes.iter().map(|route| message_box(props, route)).collect();
     let lines: Html =
         traffic.routes.iter().filter(|route| route.has_tail).map(|route| tail(route, &props.plan)).collect();
     let arrows = traffic
@@ -240,11 +229,6 @@ impl Traffic {
         Traffic { routes, flights, resting_places: props.resting_places.clone(), rests_at: props.now }
     }
 
-    /// Returns whether a message says that it was sent before a crash. One such note explains all these messages.
-    fn has_crash_note(&self, nth: usize) -> bool {
-        self.routes[nth].is_orphan && !self.routes[..nth].iter().any(|route| route.is_orphan)
-    }
-
     /// Returns how far a message is from the point at `share` of its lane. A message that has rested beside that point
     /// returns to its lane gradually, so it doesn't jump when it moves on.
     fn offset(&self, nth: usize, share: f64, now: Time) -> Point {
@@ -343,11 +327,7 @@ impl Route {
 
 /// Draws a message in its own movable box.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
-fn message_box(
-    props: &FlightsProps,
-    Route { mark, form, drag_position, .. }: &Route,
-    has_crash_note: bool,
-) -> Html {
+fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &Route) -> Html {
     let packet = &mark.packet;
     let name = AttrValue::from(words::message_label(packet));
     // Voice control finds a button by the words that it shows.
@@ -374,7 +354,6 @@ fn message_box(
                     <g class="form">{ form.draw() }</g>
                     { if packet.copy_of.is_some() { duplicate_outline() } else { Html::default() } }
                     { if mark.held { held_badge() } else { Html::default() } }
-                    { if has_crash_note { sent_before_crash() } else { Html::default() } }
                 </g>
             </svg>
         </div>
@@ -445,13 +424,13 @@ mod tests {
     }
 
     #[test]
-    fn messages_of_a_crashed_server_have_no_tail_and_the_first_says_why() {
+    fn messages_of_a_crashed_server_have_no_tail() {
         let marks = |lines: &str| {
             let traffic = traffic(lines, Size { width: 851.0, height: 385.0 });
-            [0, 1].map(|nth| (traffic.routes[nth].has_tail, traffic.has_crash_note(nth)))
+            [0, 1].map(|nth| traffic.routes[nth].has_tail)
         };
-        assert_eq!(marks("beat S1\nkill S1"), [(false, true), (false, false)]);
-        assert_eq!(marks("beat S1\nkill S2"), [(true, false); 2]);
+        assert_eq!(marks("beat S1\nkill S1"), [false; 2]);
+        assert_eq!(marks("beat S1\nkill S2"), [true; 2]);
     }
 
     #[test]

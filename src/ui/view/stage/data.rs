@@ -168,7 +168,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
                 </header>
                 <div class="sheet" ref={sheet} onscroll={extend_at_end(further, data.lines.len() > lines)}>
                     <table aria-label={title}>
-                        <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
+                        <thead><tr>{ verdict(&data, *quiz, lines) }{ heads(&data, has_dots) }</tr></thead>
                         <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(fit_keys(&data, letters)).enumerate().map(line) }</tbody>
                     </table>
                     if data.lines.is_empty() {
@@ -205,7 +205,7 @@ fn extend_at_end(further: UseStateHandle<usize>, has_more: bool) -> impl Fn(Even
 /// Draws the newest values and the verdict as a button that opens the table.
 fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     let (values, verdict) = summarize(data, quiz);
-    let omitted = data.key_count.saturating_sub(values.len());
+    let other_keys = count_other_keys(data, values.len());
     let value = |(line, words): (&DataLine, String)| {
         let class = line.holders.is_empty().then_some("unapplied");
         html! { <code {class} data-key={text::escaped(&line.key)}>{ words }</code> }
@@ -214,7 +214,7 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     html! {
         <ActionButton class="brief-data" msg={Action::Tool(ToolAction::Open(Tool::Data))} send={send.clone()}>
             <b>{ phrase!("data.title").text() }</b><>{ for values.into_iter().map(value) }</>
-            if omitted > 0 { <small>{ format!("+{}", phrase!("data.keys", n = omitted)) }</small> }
+            { other_keys }
             <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
         </ActionButton>
     }
@@ -273,7 +273,8 @@ fn describe_emptiness(data: &Data, prefix: &str, quiz: bool) -> &'static str {
     }
 }
 
-fn verdict(data: &Data, quiz: bool) -> Html {
+/// Draws whether the servers agree, and counts the keys after the first `lines` lines.
+fn verdict(data: &Data, quiz: bool, lines: usize) -> Html {
     let icon = match data.agreement {
         _ if quiz => OutlineIcon::QUESTION,
         Agreement::Agree => OutlineIcon::EQUAL,
@@ -282,7 +283,18 @@ fn verdict(data: &Data, quiz: bool) -> Html {
     };
     let state = if quiz { "hidden" } else { name_agreement(data.agreement) };
     let text = if quiz { phrase!("data.quiz").to_string() } else { data.verdict.clone() };
-    html! { <th scope="col" class="agreement" data-agreement={state}><div>{ icon.view() }<b>{ text }</b></div></th> }
+    let keys_in_sight = data.lines.iter().take(lines).filter(|line| !line.is_old).count();
+    html! {
+        <th scope="col" class="agreement" data-agreement={state}>
+            <div>{ icon.view() }<b>{ text }</b>{ count_other_keys(data, keys_in_sight) }</div>
+        </th>
+    }
+}
+
+/// Draws "+2 keys", or nothing if all keys are in sight.
+fn count_other_keys(data: &Data, keys_in_sight: usize) -> Html {
+    let others = data.key_count.saturating_sub(keys_in_sight);
+    html! { if others > 0 { <small>{ format!("+{}", phrase!("data.keys", n = others)) }</small> } }
 }
 
 /// Calls `draw` for each server, and says whether a wall is to its left.

@@ -54,11 +54,6 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let targets = queue::target(&page.run.stage, &page.run.frame.cluster)
         .zip(queue::other_target(&page.run.stage, &page.run.frame.cluster))
         .filter(|_| page.lesson().is_none() && !page.visitor.runs_lines_exactly);
-    let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
-        example(label, command, tab_index(nth), send)
-    };
-    let mut examples = Vec::from_iter(&EXAMPLES);
-    examples.retain(|(_, command)| page.policy().allows_script(&command.replace(['[', ']'], "")));
     // A class must still see the answers while the lecturer corrects a mistake.
     let has_answers =
         page.run.stage.mistake.is_none() || page.surface.is_presenting && !page.surface.is_small;
@@ -68,18 +63,30 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         page.surface.is_presenting.then(|| answers::describe_unlisted(page)).flatten()
     };
     html! {
-        <div class={classes!("command", explains_examples(page).then_some("is-unused"))}>
-            <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
-                onkeydown={move_focus_with_arrows(".command > .chips button")}>
-                { for examples.iter().copied().enumerate().map(example) }
-                { help_button(tab_index(examples.len()), send) }
-            </div>
+        <div class="command">
+            { example_row(page, send) }
             <Field console={page.screen.field.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(page)} skipping={skip::count_remaining(page.run)} {client} {placeholder} send={send.clone()} />
             <div class="replies" data-announce={page.run.stage.mistake.is_some().then_some("")}>
                 if has_answers { { draw_answers(page, send) } }
                 if let Some(it) = &page.run.stage.mistake { { mistake(it, send) } }
             </div>
             if has_tool && !needs_transcript(page.run) { { transcript_switch(shows_transcript(page), send) } }
+        </div>
+    }
+}
+
+/// Draws the examples above the field. After the first typed command, the row is only room for the completions.
+fn example_row(page: &RunPage, send: &Callback<Msg>) -> Html {
+    if !explains_examples(page) {
+        return html! { <div class="chips"></div> };
+    }
+    let mut examples = Vec::from_iter(&EXAMPLES);
+    examples.retain(|(_, command)| page.policy().allows_script(&command.replace(['[', ']'], "")));
+    html! {
+        <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
+            onkeydown={move_focus_with_arrows(".command > .chips button")}>
+            { for examples.iter().enumerate().map(|(nth, (label, command))| example(label, command, tab_index(nth), send)) }
+            { help_button(tab_index(examples.len()), send) }
         </div>
     }
 }
@@ -93,7 +100,7 @@ fn help_button(tabindex: &'static str, send: &Callback<Msg>) -> Html {
     html! { <button {tabindex} onclick={send_on_click(Action::Command(Command::Offered("help".into())), send)}>{ "help" }</button> }
 }
 
-/// Returns whether the transcript begins with explained examples: in free play, until a command has been typed.
+/// Returns whether the page offers examples: in free play, until a command has been typed.
 pub(crate) fn explains_examples(page: &RunPage) -> bool {
     let is_typed = |item: &Rc<Item>| item.answer().is_some_and(|answer| answer.is_typed);
     page.layout().narrator == Some(Narrator::Card) && !page.run.transcript.items.iter().any(is_typed)

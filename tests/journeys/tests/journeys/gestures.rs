@@ -170,13 +170,13 @@ async fn pause_with_messages_halfway(page: &Page) {
 }
 
 /// Returns the positions of a message and of its sender.
-async fn message_and_sender(page: &Page) -> ([f64; 2], [f64; 2]) {
+pub async fn message_and_sender(page: &Page) -> ([f64; 2], [f64; 2]) {
     let message = "document.querySelector('[data-kind=AppendEntries]')";
     let sender = format!("document.querySelector(`button[data-server=${{{message}.dataset.from}}]`)");
     (page.centre_of(message).await, page.centre_of(&sender).await)
 }
 
-fn interpolate([x, y]: [f64; 2], [to_x, to_y]: [f64; 2], share: f64) -> [f64; 2] {
+pub fn interpolate([x, y]: [f64; 2], [to_x, to_y]: [f64; 2], share: f64) -> [f64; 2] {
     [x + (to_x - x) * share, y + (to_y - y) * share]
 }
 
@@ -227,7 +227,7 @@ async fn servers_are_partitioned(page: &Page) {
         .await;
 }
 
-async fn drag(page: &Page, from: [f64; 2], to: [f64; 2]) {
+pub async fn drag(page: &Page, from: [f64; 2], to: [f64; 2]) {
     page.send_mouse_event("mousePressed", from).await;
     page.send_mouse_event("mouseMoved", interpolate(from, to, 0.5)).await;
     page.send_mouse_event("mouseMoved", to).await;

@@ -92,18 +92,44 @@ fn the_field_stays_the_same_element_while_help_opens_and_closes() {
 fn arrows_move_among_the_examples_and_a_key_marks_its_entries() {
     journey("arrows and pointing", async |page: Page| {
         page.wait_for_text("Healthy.").await;
+        page.eval::<()>("document.querySelector('.examples [tabindex=\"0\"]').focus()", vec![]).await;
+        for (key, start) in [("ArrowRight", "GET name"), ("ArrowRight", "HSET")] {
+            page.press_key(key).await;
+            assert!(page.focused_label().await.starts_with(start), "{start}");
+        }
         for line in ["SET x 1", "run 100ms", "SET y 2", "run 100ms"] {
             page.eval_async::<()>(ENTER, vec![json!(line)]).await;
         }
         wait_for_data(&page, "y = 2").await;
-        page.eval::<()>("document.querySelector('.command > .chips [tabindex=\"0\"]').focus()", vec![]).await;
-        for (key, label) in [("ArrowRight", "GET name"), ("ArrowRight", "HSET"), ("Tab", "Command")] {
-            page.press_key(key).await;
-            assert_eq!(page.focused_label().await, label);
-        }
+        assert_eq!(page.count(".chips button").await, 0, "the examples leave after a typed command");
         let point = "document.querySelector('[data-key=x] b').dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
             return [...document.querySelectorAll('.log [data-pointed]')].map(cell => cell.textContent)";
         assert_eq!(page.eval::<Vec<String>>(point, vec![]).await, ["t1x = 1"; 5]);
+    });
+}
+
+#[test]
+fn a_phone_counts_hidden_keys_has_room_for_events_and_keeps_its_step_arrows() {
+    const EVENTS_SHARE: &str = "const height = selector => document.querySelector(selector).clientHeight;
+        return height('.event-scroll') / height('.tool')";
+    journey("little room", async |page: Page| {
+        let phone = Screen { size: (390, 664), ..SCREENS[2] };
+        page.emulate_screen(&phone, THEMES[0]).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.open_tool("Commands").await;
+        for line in ["SET name Ada", "SET a 1", "SET b 2", "run 1s"] {
+            page.eval_async::<()>(ENTER, vec![json!(line)]).await;
+        }
+        wait_for_data(&page, "+1 key").await;
+
+        page.open_tool("Events").await;
+        assert!(page.eval::<f64>(EVENTS_SHARE, vec![]).await > 0.5);
+
+        page.click_button("Close the tool").await;
+        for size in [(320, 568), (664, 340)] {
+            page.emulate_screen(&Screen { size, ..phone }, THEMES[0]).await;
+            page.click_button("Previous event").await;
+        }
     });
 }
 

@@ -81,6 +81,42 @@ fn a_comparison_that_covers_a_challenge_keeps_its_rings_above_its_logs() {
 }
 
 #[test]
+fn the_long_logs_of_a_comparison_end_above_its_buttons() {
+    journey("with and without, under load", async |page: Page| {
+        page.set_viewport(1920, 950).await;
+        page.wait_for_text("Healthy.").await;
+        page.enter_line("load c1; run 3s").await;
+        open_comparison(&page, 5).await;
+        let to_end = "const slider = document.querySelector('.beside input[type=range]');
+            slider.value = slider.max;
+            slider.dispatchEvent(new Event('input', { bubbles: true }))";
+        page.eval::<()>(to_end, vec![]).await;
+        page.wait_until("document.querySelectorAll('.both .log-lines li').length > 4").await;
+        let overlap = "const box = selector => document.querySelector(selector).getBoundingClientRect();
+            return box('.both .log-lines').bottom - box('.beside > .row').top";
+        assert!(page.eval::<f64>(overlap, vec![]).await <= 0.0);
+    });
+}
+
+#[test]
+fn four_lines_of_a_caption_fit_on_a_projector() {
+    const CAPTION: &str = "The leader sends the entry to every follower, and each follower checks the previous entry before it \
+        stores the new one. Only then does it answer, and the leader counts the receipts";
+    journey("a long caption", async |page: Page| {
+        page.emulate_screen(&PROJECTOR, THEMES[0]).await;
+        page.wait_for_text("Healthy.").await;
+        page.enter_line(&format!("note \"{CAPTION}\"")).await;
+        page.wait_until("document.activeElement.value === ''").await;
+        for key in ["p", "Home", "PageDown"] {
+            page.send_shortcut(key).await;
+        }
+        wait_for_caption(&page, CAPTION).await;
+        let hidden = "const text = document.querySelector('.guide-text'); return text.scrollHeight - text.clientHeight";
+        assert!(page.eval::<u32>(hidden, vec![]).await <= 1);
+    });
+}
+
+#[test]
 fn a_comparison_has_two_large_rings_that_a_clicker_moves() {
     journey("with and without", async |page: Page| {
         compare_with_pre_vote(&page).await;

@@ -4,14 +4,22 @@ use std::time::Duration;
 
 use journeys::{Page, journey, sized};
 
+use crate::gestures::{drag, interpolate, message_and_sender};
+
 #[test]
 fn the_tour_works_without_waits_and_with_long_ones() {
     for &seconds in sized(&[0][..], &[0, 15]) {
-        journey("the tour", async move |page: Page| play_tour(&page, Duration::from_secs(seconds)).await);
+        let pause = Duration::from_secs(seconds);
+        journey("the tour", async move |page: Page| {
+            press_the_buttons(&page, pause).await;
+            use_gestures(&page, pause).await;
+            break_a_rule_and_go_back(&page, pause).await;
+        });
     }
 }
 
-async fn play_tour(page: &Page, pause: Duration) {
+/// Plays steps 1 to 5.
+async fn press_the_buttons(page: &Page, pause: Duration) {
     let press = async |name: &str| {
         tokio::time::sleep(pause).await;
         page.click_button(name).await;
@@ -49,16 +57,56 @@ async fn play_tour(page: &Page, pause: Duration) {
 
     press("Add a server").await;
     wait_until_saved(page, "S6", "name = Ada").await;
+}
 
+/// Plays step 6.
+async fn use_gestures(page: &Page, pause: Duration) {
+    tokio::time::sleep(pause).await;
     page.double_click("S6").await;
     page.wait_for("the crash", async |page| {
         page.servers().await.into_iter().find(|it| it.id == "S6" && it.state != "running")
     })
     .await;
 
+    tokio::time::sleep(pause).await;
+    page.hold_time_when("document.querySelector('[data-kind=AppendEntries]')").await;
+    page.send_shortcut(" ").await;
+    page.release_time().await;
+    page.wait_until_idle().await;
+    let (message, sender) = message_and_sender(page).await;
+    drag(page, message, interpolate(message, sender, -0.3)).await;
+    page.wait_until("/(delay|deliver) m/.test(document.querySelector('[role=log]').innerText)").await;
+
+    let server =
+        async |id| page.centre_of(&format!("document.querySelector('button[data-server=S{id}]')")).await;
+    let link = interpolate(server(3).await, server(4).await, 0.5);
+    let centre = page.centre_of("document.querySelector('.field')").await;
+    drag(page, interpolate(link, centre, -0.25), interpolate(link, centre, 0.25)).await;
+    page.wait_for_text("Heal the network").await;
+}
+
+/// Plays steps 7 and 8.
+async fn break_a_rule_and_go_back(page: &Page, pause: Duration) {
+    tokio::time::sleep(pause).await;
     page.open_tool("Rules").await;
     page.click_element(".rules li .try").await;
     page.wait_until("document.querySelector('.guide-controls .onward')").await;
+    page.wait_for("the harm", async |page| {
+        let has_harm = page.count(".health.broken, .caption.broken").await > 0;
+        if !has_harm {
+            page.send_shortcut("PageDown").await;
+        }
+        has_harm.then_some(())
+    })
+    .await;
+
+    tokio::time::sleep(pause).await;
+    page.send_shortcut("ArrowLeft").await;
+    page.enter_line("kill S1").await;
+    page.open_tool("Branches").await;
+    page.wait_until("document.querySelectorAll('.branches li').length === 2").await;
+    page.click_button("Share").await;
+    page.wait_until("document.querySelector('#share-address')?.value.includes('#run=')").await;
 }
 
 async fn is_saved(page: &Page, server: &str, write: &str) -> bool {

@@ -191,10 +191,14 @@ fn name_entry(count: &Count, is_plain: bool) -> Option<String> {
 /// beside the sender because the paper's names are too long to fit on a flying message. In a small ring, the everyday
 /// words are too long as well.
 pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
-    if facts.is_real_time || mark.state == StateMark::Crashed {
+    if facts.is_real_time {
         return Vec::new();
     }
     let packets = facts.scene.flights.iter().map(|flight| &flight.packet);
+    let mut own = packets.filter(|packet| packet.from == mark.id.into());
+    if mark.state == StateMark::Crashed {
+        return if own.next().is_some() { explain_last_messages() } else { Vec::new() };
+    }
     let describe = |body: &Body| {
         let Body::Server(message) = body else { return None };
         let (rank, everyday) = match message {
@@ -221,11 +225,17 @@ pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
         };
         Some((rank, versions))
     };
-    let own =
-        packets.filter(|packet| packet.from == mark.id.into()).filter_map(|packet| describe(&packet.body));
-    own.max_by_key(|(rank, _)| *rank)
+    own.filter_map(|packet| describe(&packet.body))
+        .max_by_key(|(rank, _)| *rank)
         .into_iter()
         .flat_map(|(_, versions)| versions)
         .map(|words| vec![Line::Faint(words)])
         .collect()
+}
+
+/// Returns the versions of the label that says why messages come from a server that has crashed.
+fn explain_last_messages() -> Vec<Vec<Line>> {
+    let words = phrase!("label.sends.before_crash").text();
+    let broken = break_in_two(words).into_iter().map(|line| Line::Faint(line.into())).collect();
+    vec![vec![Line::Faint(words.into())], broken]
 }

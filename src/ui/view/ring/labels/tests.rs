@@ -172,6 +172,18 @@ fn play(servers: u16, lines: &str) -> Player {
 }
 
 #[test]
+fn a_crashed_server_says_that_its_messages_are_still_flying() {
+    let is_said = |lines: &str| {
+        let (_, labels) = lay_out(&play(5, lines), STAGES[0], true);
+        labels
+            .iter()
+            .any(|label| label.server == ServerId(1) && format!("{:?}", label.lines).contains("flying"))
+    };
+    assert!(is_said("timeout S1; run 140ms; beat S1; kill S1"));
+    assert!(!is_said("timeout S1; run 140ms; beat S1; kill S1; run 50ms"));
+}
+
+#[test]
 fn in_a_split_both_leaders_keep_their_crowns_and_the_waiting_write_its_count() {
     let stages = [
         (750.0, 400.0, false),
