@@ -222,6 +222,10 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
                 Ok(())
             });
         }
+        Effect::SelectLine => with_element(COMMAND_LINE_ID, |line| {
+            line.unchecked_ref::<HtmlTextAreaElement>().select();
+            Ok(())
+        }),
         Effect::FocusCommand => focus_command(&model.page(), send),
         Effect::FocusNote => with_element(NOTE_FIELD_ID, HtmlElement::focus),
         // The list of tools keeps the focus while the arrow keys go through it.

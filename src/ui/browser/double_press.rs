@@ -31,8 +31,8 @@ struct Press {
 #[derive(PartialEq)]
 enum Button {
     Repeating(Element),
-    /// The text, the label, and whether the button is pressed or expanded.
-    Other([Option<String>; 4]),
+    /// The text, the label, the statement that it runs, and whether the button is pressed or expanded.
+    Other([Option<String>; 5]),
 }
 
 /// Listens to clicks before any button gets them. It listens on the document, because `boot.js` must get a click first,
@@ -87,9 +87,9 @@ fn find_button(event: &MouseEvent) -> Option<Button> {
     if button.class_name().split(' ').any(|class| class == REPEATS) {
         return Some(Button::Repeating(button));
     }
-    let [label, pressed, expanded] =
-        ["aria-label", "aria-pressed", "aria-expanded"].map(|name| button.get_attribute(name));
-    Some(Button::Other([button.text_content(), label, pressed, expanded]))
+    let [label, job, pressed, expanded] =
+        ["aria-label", "data-job", "aria-pressed", "aria-expanded"].map(|name| button.get_attribute(name));
+    Some(Button::Other([button.text_content(), label, job, pressed, expanded]))
 }
 
 fn closest(event: &MouseEvent, selector: &str) -> Option<Element> {

@@ -86,8 +86,10 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
         // Unlike a disabled button, it keeps the focus while it has nothing to do.
         let idle = offer.statements.is_empty().then_some("true");
         let side = props.side.clone().filter(|_| offer.action == Button::Write);
+        // With two leaders, *Crash the leader* keeps its text after a press, but means another server.
+        let job = offer.statements.first().map(ToString::to_string);
         html! {
-            <button {class} aria-disabled={idle} onclick={send_on_click(Action::Command(Command::Button(offer.action)), &props.send)}>
+            <button {class} aria-disabled={idle} data-job={job} onclick={send_on_click(Action::Command(Command::Button(offer.action)), &props.send)}>
                 { icon(offer.action).view() }
                 <b>{ &offer.title } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
                 <small>{ &offer.hint }</small>

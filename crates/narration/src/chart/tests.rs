@@ -26,7 +26,7 @@ fn a_still_says_when_how_long_why_and_whether_an_answer_was_untrue() {
     );
     let texts = [
         "No write has got through for 3 s, since 2 s. 1 read got an old value.",
-        "From 0 s to 5 s: 3 answered, 0 refused, 0 unknown, 1 still waiting and 0 missed; 1 old or wrong; the longest wait for a saved write was 3 s.",
+        "From 0 s to 5 s: 3 answered, 0 refused, 0 unknown, 1 still waiting and 0 missed; 1 old or wrong; the longest time in which no write got through was 3 s.",
         "S3 cut off",
         "leader S1 and S2 crashed",
         "3 s: no majority",

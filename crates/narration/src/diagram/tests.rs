@@ -388,7 +388,7 @@ fn a_resumed_leader_that_loses_its_entry_at_once_is_not_credited_with_another() 
         &lay_out(&format!("cluster 3\nset noop=off\ntimeout S1\nrun 100ms\n{meanwhile}\nresume S1")),
         "S1",
     );
-    assert_eq!(words[3..], ["resumes", "steps down, no: S2’s log is too old, deletes entry 1"]);
+    assert_eq!(words[3..], ["resumes, steps down", "no: S2’s log was too old, deletes entry 1"]);
 }
 
 #[test]

@@ -91,7 +91,7 @@ impl Answer {
                 let result = match request.has_admitted_learner() {
                     Some(true) => phrase!("result.no_vote"),
                     Some(false) => phrase!("result.not_joined"),
-                    None => phrase!("result.not_done"),
+                    None => phrase!("result.may_join"),
                 };
                 failed(result, describe_failure(request, why))
             }

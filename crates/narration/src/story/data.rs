@@ -198,9 +198,10 @@ fn recent_writes(log: &Log, saved: &SavedEntries) -> Vec<(Index, Command)> {
 }
 
 /// Describes the stores that are not up to date. `unapplied` has the number of saved writes that each of them hasn't
-/// applied, and `lacking` the number that aren't even in its log, for the servers that lack any.
-fn describe_lag(unapplied: &BTreeMap<ServerId, u64>, lacking: &BTreeMap<ServerId, u64>) -> Phrase {
-    let named = if lacking.is_empty() { unapplied } else { lacking };
+/// applied, and `lacking` the servers that don't even have all of those in their logs.
+fn describe_lag(unapplied: &BTreeMap<ServerId, u64>, lacking: &[ServerId]) -> Phrase {
+    let mut named = unapplied.clone();
+    named.retain(|id, _| lacking.is_empty() || lacking.contains(id));
     let most = named.values().copied().max().unwrap_or_default();
     let n = named.len();
     let who = name_or_count(&Vec::from_iter(named.keys().copied()));
@@ -211,14 +212,10 @@ fn describe_lag(unapplied: &BTreeMap<ServerId, u64>, lacking: &BTreeMap<ServerId
         (false, true) => phrase!("data.behind", who = who, n = n, count = count, writes = most),
         (false, false) => phrase!("data.behind.up_to", who = who, count = count),
     };
-    // A server that has restarted may lack one write, and must apply all the others again.
-    let others: Vec<ServerId> =
-        unapplied.iter().filter(|(id, lag)| named.get(id) != Some(lag)).map(|(id, _)| *id).collect();
-    let (n, who) = (others.len(), name_or_count(&others));
-    match (others.is_empty(), others.iter().any(|id| named.contains_key(id))) {
-        (true, _) => verdict,
-        (false, true) => phrase!("data.behind.and_more", behind = verdict, who = who, n = n),
-        (false, false) => phrase!("data.behind.and_unapplied", behind = verdict, who = who, n = n),
+    let others = Vec::from_iter(unapplied.keys().copied().filter(|id| !named.contains_key(id)));
+    match others.len() {
+        0 => verdict,
+        n => phrase!("data.behind.and_unapplied", behind = verdict, who = name_or_count(&others), n = n),
     }
 }
 
@@ -264,14 +261,7 @@ impl Stores<'_> {
             let own = log_of(&cluster.machines[id]);
             writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(own, *latest))
         };
-        let count_lacking = |(id, lag): (&ServerId, &u64)| {
-            let applied = cluster.machines[id].host.as_ref().map_or(0, |host| host.store.applied());
-            let own = log_of(&cluster.machines[id]);
-            let held = writes.iter().filter(|(index, _)| index.0 > applied && saved.is_saved_in(own, *index));
-            (*id, lag.saturating_sub(held.count() as u64).max(1))
-        };
-        let lacking: BTreeMap<ServerId, u64> =
-            behind.iter().filter(|(id, _)| lacks_write(id)).map(count_lacking).collect();
+        let lacking = Vec::from_iter(behind.keys().copied().filter(lacks_write));
         (Agreement::Behind, describe_lag(&behind, &lacking))
     }
 

@@ -6,6 +6,7 @@ use crate::facts::{
     Activity, Majority, SavedEntries, Turnout, VoterSet, connected_groups, leadership, list_activities,
     newest_log, prospects,
 };
+use crate::facts::{are_majority, running_server};
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::words;
@@ -116,9 +117,24 @@ fn judge_prospects(cluster: &Cluster, servers: &[ServerId], has_majority: bool) 
             }
         }
         (true, _) => phrase!("side.majority"),
-        (false, false) if prospects::is_hopeless(cluster, &is_here) => phrase!("side.cannot_save"),
+        (false, false)
+            if prospects::is_hopeless(cluster, &is_here) && !may_save_earlier_write(cluster, servers) =>
+        {
+            phrase!("side.cannot_save")
+        }
         (false, _) => phrase!("side.no_majority"),
     }
+}
+
+/// Returns whether a side's leader has so many receipts from before the split that its own side can supply the rest.
+fn may_save_earlier_write(cluster: &Cluster, servers: &[ServerId]) -> bool {
+    servers.iter().any(|id| {
+        let Some((leader, state)) = running_server(cluster, *id).zip(leadership(cluster, *id)) else {
+            return false;
+        };
+        let has_entry = |id| state.progress.get(&id).is_some_and(|it| it.match_index > leader.commit_index);
+        are_majority(leader.configuration(), |id| servers.contains(&id) || has_entry(id))
+    })
 }
 
 #[cfg(test)]
@@ -178,5 +194,13 @@ mod tests {
     fn cuts_that_leave_a_path_are_no_split() {
         assert!(verdicts("cut S1 - S2").is_empty());
         assert!(verdicts("cut S1 - S2\ncut S1 -> S3").is_empty());
+    }
+
+    #[test]
+    fn a_minority_that_may_still_save_an_earlier_write_is_not_called_unable() {
+        let start = "timeout S1\nrun 100ms\nkill S2\nkill S3\nkill S4";
+        let split = "run 100ms\npartition S1 S2 | S3 S4 S5";
+        assert!(verdicts(&format!("{start}\nSET x 1 @S1\n{split}"))[0].starts_with("S1 No majority"));
+        assert!(verdicts(&format!("{start}\n{split}"))[0].starts_with("S1 Can’t save"));
     }
 }

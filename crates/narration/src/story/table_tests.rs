@@ -339,10 +339,10 @@ fn a_saved_value_stays_listed_when_all_who_applied_it_have_crashed() {
             listed.sort();
             listed
         };
-        let expected = ["x=1 (old value) S2 S3", "x=2 (saved, not applied yet)", "y=7 () S2 S3"];
+        let expected = ["x=1 (old value) S2 S3", "x=2 (saved, but only in the log)", "y=7 () S2 S3"];
         assert_eq!(listed(&crash, &lines(9)), expected);
         assert_eq!(listed(&crash, &Sight { is_quiz: true, ..lines(9) }), ["x=1 () S2 S3", "y=7 () S2 S3"]);
-        let expected = ["x=2 (saved, not applied yet)", "y=7 (saved, not applied yet)"];
+        let expected = ["x=2 (saved, but only in the log)", "y=7 (saved, but only in the log)"];
         assert_eq!(listed(&format!("{crash}\nkill S2\nkill S3"), &lines(9)), expected);
     }
 }

@@ -47,6 +47,8 @@ impl From<Input> for Msg {
 pub enum Effect {
     /// Copies the model's input into the command line's element, which was cleared on Enter.
     FillLine,
+    /// Selects the text of the command line.
+    SelectLine,
     /// Focus the command line.
     FocusCommand,
     /// Focus the note field.

@@ -102,11 +102,14 @@ impl Run {
 
     /// Restores a run's playhead. A slice of its future is replayed first, so that the timeline of a short run is whole.
     pub fn restore(&mut self, now: Moment, latest: Time) {
-        if now.at < latest {
-            self.play_slice(latest, MIN_FIRST_EVENTS);
-        }
+        let is_unfinished = now.at < latest && !self.play_slice(latest, MIN_FIRST_EVENTS);
         self.latest = latest.max(now.at);
-        self.seek_towards(now);
+        if is_unfinished && self.player.now() < now.at {
+            // A second slice in the same frame would make the page stand still for twice as long.
+            self.set_seek_goal(Some(now));
+        } else {
+            self.seek_towards(now);
+        }
     }
 
     /// Replays a slice of the future to rebuild the timeline, and returns to `here`.

@@ -109,14 +109,21 @@ impl Scene {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn add_upcoming(
         &mut self,
-        UpcomingRequest { client, command, server }: &UpcomingRequest,
+        UpcomingRequest { client, command, server, is_task }: &UpcomingRequest,
         wording: Wording,
     ) {
-        let told = server.map_or(phrase!("call.soon"), |it| phrase!("call.soon.at", s = it)).to_string();
-        let name = format!("{client}, {command}, {told}");
+        let told = match server {
+            _ if *is_task => phrase!("call.waits_for_you"),
+            Some(server) => phrase!("call.soon.at", s = *server),
+            None => phrase!("call.soon"),
+        };
+        let told = told.to_string();
+        let name =
+            if *is_task { format!("{client}, {told}") } else { format!("{client}, {command}, {told}") };
         let clients = Rc::make_mut(&mut self.clients);
         clients.retain(|mark| mark.id != *client);
-        let wants = if wording.plain { String::new() } else { fit_words(command, MAX_MARK_LETTERS) };
+        let wants =
+            if wording.plain || *is_task { String::new() } else { fit_words(command, MAX_MARK_LETTERS) };
         let mark = ClientMark { id: *client, wants, told, open: false, name };
         clients.insert(clients.partition_point(|other| other.id < *client), mark);
     }

@@ -172,7 +172,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
                         <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(fit_keys(&data, letters)).enumerate().map(line) }</tbody>
                     </table>
                     if data.lines.is_empty() {
-                        <p>{ describe_emptiness(&data, &prefix, *quiz) }</p>
+                        <p>{ describe_emptiness(&prefix, *quiz) }</p>
                     }
                 </div>
             }
@@ -245,7 +245,7 @@ fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let has_unapplied = values.iter().any(|(line, _)| line.holders.is_empty());
     let verdict = match (values.is_empty(), quiz) {
         (_, false) if data.agreement == Agreement::Disagree => &data.verdict,
-        (true, _) => describe_emptiness(data, "", quiz),
+        (true, _) => describe_emptiness("", quiz),
         (false, true) => "",
         (false, false) if has_unapplied => phrase!("data.only_saved").text(),
         (false, false) if values[0].0.countdown.is_some() => &values[0].0.remark,
@@ -262,11 +262,11 @@ fn name_agreement(agreement: Agreement) -> &'static str {
     }
 }
 
-/// During a question, values that are saved but not applied are hidden. Otherwise they have their lines.
-fn describe_emptiness(data: &Data, prefix: &str, quiz: bool) -> &'static str {
+/// During a question, values that are saved but not applied are hidden, and "No keys" could give the answer away.
+fn describe_emptiness(prefix: &str, quiz: bool) -> &'static str {
     if !prefix.is_empty() {
         phrase!("data.not_found").text()
-    } else if quiz && data.agreement == Agreement::Behind {
+    } else if quiz {
         phrase!("data.unapplied").text()
     } else {
         phrase!("data.empty").text()
@@ -460,6 +460,6 @@ mod tests {
         let data = Data::of(&player.checked().cluster, false, &sight);
         let (values, verdict) = summarize(&data, false);
         assert_eq!(Vec::from_iter(values.into_iter().map(|(_, words)| words)), ["x = 1"]);
-        assert_eq!(verdict, "saved, not applied yet");
+        assert_eq!(verdict, "saved, but only in the log");
     }
 }

@@ -11,6 +11,7 @@ use crate::sim::statement::ClientId;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::document;
 use crate::ui::state::commands::queue;
+use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::stage::{self, answers, skip};
 use crate::ui::state::model::action::{Action, Command, QueueAction, TimeAction, ToolAction};
 use crate::ui::state::model::console::ConsoleState;
@@ -59,6 +60,9 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         page.run.stage.mistake.is_none() || page.surface.is_presenting && !page.surface.is_small;
     let placeholder = if stage::is_in_own_past(page) {
         Some(phrase!("field.placeholder.past").to_string())
+    } else if has_tool && page.surface.is_small && guide::awaits_play(page.run) {
+        // A phone has no room for the headline beside *Commands*.
+        Some(phrase!("time.awaits_play").to_string())
     } else {
         page.surface.is_presenting.then(|| answers::describe_unlisted(page)).flatten()
     };

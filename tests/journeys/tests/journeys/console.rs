@@ -16,6 +16,20 @@ async fn wait_until_in_sight(page: &Page, selector: &str) {
 }
 
 #[test]
+fn the_next_command_replaces_a_refused_line() {
+    journey("a refused line", async |page: Page| {
+        page.switch_to_real_time().await;
+        page.enter_line("SADD tags").await;
+        page.wait_until(
+            "document.querySelector('.has-mistake') && document.activeElement.selectionStart === 0",
+        )
+        .await;
+        page.type_text("SET a 1").await;
+        assert_eq!(page.eval::<String>("return document.activeElement.value", vec![]).await, "SET a 1");
+    });
+}
+
+#[test]
 fn help_opens_at_its_beginning_and_enter_scrolls_to_the_answer() {
     journey("scrolling in the console", async |page: Page| {
         page.wait_for("a leader", async |page| page.leader().await).await;

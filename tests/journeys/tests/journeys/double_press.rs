@@ -35,6 +35,18 @@ fn write_writes_twice_and_split_does_not_heal() {
 }
 
 #[test]
+fn crash_stops_only_one_of_two_leaders() {
+    journey("a double press with two leaders", async |page: Page| {
+        wait_for_leader(&page).await;
+        page.enter_line("run 100ms; split S1 S2; run 1s").await;
+        page.wait_until("document.querySelectorAll('.hit[data-role=leader]').length === 2").await;
+        press_twice(&page, "Crash the leader").await;
+        page.wait_for_text("again").await;
+        assert_eq!(page.servers().await.iter().filter(|server| server.state != "running").count(), 1);
+    });
+}
+
+#[test]
 fn the_second_press_misses_what_a_menu_has_covered() {
     journey("a double press in a menu", async |page: Page| {
         page.set_viewport(390, 664).await;

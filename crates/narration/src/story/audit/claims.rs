@@ -22,6 +22,7 @@ const GENERAL: &[&str] = &[
     "card.did",
     "card.duplicates.text",
     "card.election",
+    "card.election.over",
     "card.condition.text",
     "card.failed.text",
     "card.heal.vote",

@@ -66,6 +66,7 @@ pub(super) fn about_change(facts: &Facts, change: &AskedChange, name: &str) -> O
         | "card.failed.change"
         | "card.failed.handover"
         | "card.failed.vote"
+        | "card.failed.undecided"
         | "result.why.off.past"
         | "result.why.paused.past"
         | "result.why.cut.past"

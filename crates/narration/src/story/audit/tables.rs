@@ -143,13 +143,13 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
         (agreement, _) if has_snapshot => agreement == Agreement::Behind || are_equal,
         (Agreement::Behind, None) => true,
         (Agreement::Agree, Some(0)) => are_equal,
-        (Agreement::Behind, Some(most @ 1..)) => {
-            let most = most_lacking.unwrap_or(most);
-            let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
+        (Agreement::Behind, Some(1..)) => {
             let (first, second) = data.verdict.split_once("; ").unwrap_or((&data.verdict, ""));
             let (mut named, mut others) = (behind.clone(), behind);
             named.retain(|id| most_lacking.is_none() || count_lacking(id) > 0);
-            others.retain(|id| most_lacking.is_some() && lag(stores[id]) > count_lacking(id));
+            others.retain(|id| !named.contains(id));
+            let most = named.iter().map(|id| lag(stores[id])).max().unwrap_or(1);
+            let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
             let keys = match most_lacking {
                 Some(_) => ["data.behind", "data.behind.up_to"],
                 None => ["data.to_apply", "data.to_apply.up_to"],

@@ -175,14 +175,11 @@ fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &Cha
         ChangeState::NotDone(why) => {
             let why = describe_failure(request, why);
             let status = match request.goal {
-                ChangeGoal::Members(Change::Add { server, .. })
-                    if request.has_admitted_learner() == Some(true) =>
-                {
-                    phrase!("card.failed.vote", s = server, why = why)
-                }
-                ChangeGoal::Members(Change::Add { server, .. }) => {
-                    phrase!("card.failed.add", s = server, why = why)
-                }
+                ChangeGoal::Members(Change::Add { server, .. }) => match request.has_admitted_learner() {
+                    Some(true) => phrase!("card.failed.vote", s = server, why = why),
+                    Some(false) => phrase!("card.failed.add", s = server, why = why),
+                    None => phrase!("card.failed.undecided", s = server, why = why),
+                },
                 ChangeGoal::Members(Change::Remove(server)) => {
                     phrase!("card.failed.remove", s = server, why = why)
                 }

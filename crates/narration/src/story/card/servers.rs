@@ -31,13 +31,17 @@ fn is_replaced_leader(now: &Situation, id: ServerId) -> bool {
 }
 
 fn election_card(now: &Situation) -> Card {
-    let (status, line) = match now.settled_leader() {
-        Some(leader) => (phrase!("card.won", s = leader), Line::Answer(phrase!("card.why.leader"))),
-        None => (now.describe_leader(), Line::Text),
+    let (title, status, line) = match now.settled_leader() {
+        Some(s) => (
+            phrase!("card.election.over"),
+            phrase!("card.won", s = s),
+            Line::Answer(phrase!("card.why.leader")),
+        ),
+        None => (phrase!("card.election"), now.describe_leader(), Line::Text),
     };
     let has_timers = now.cluster.settings.timers;
     let text = if has_timers { phrase!("card.election.text") } else { phrase!("card.election.no_timers") };
-    Card::new(phrase!("card.election"), text, status).with_line(line)
+    Card::new(title, text, status).with_line(line)
 }
 
 fn crash_card(now: &Situation, id: ServerId) -> Card {

@@ -37,7 +37,7 @@ pub enum Delivery {
 }
 
 impl Ballot {
-    /// Describes the answer from the voter's side, such as `no: S5’s log is too short`.
+    /// Describes the answer from the voter's side, such as `no: S5’s log was too short`.
     pub fn describe(&self) -> Phrase {
         let s = self.candidate;
         match self.denial {

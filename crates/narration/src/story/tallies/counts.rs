@@ -183,7 +183,7 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
             {
                 None
             }
-            Role::Leader(_) if server.has_confirmed_read(server.id).is_some() => {
+            Role::Leader(_) if server.has_confirmed_read(server.id).is_some() && has_open_read(cluster) => {
                 Some(count_confirmations(server, events))
             }
             Role::Leader(_) => count_for_leader(cluster, machine, server, events),
@@ -195,6 +195,12 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
         count.is_reached && counted.any(|id| cluster.machines.get(id).is_some_and(|it| it.disk.wiped))
     };
     cluster.machines.values().filter_map(count).filter(|count| !is_outdated(count)).collect()
+}
+
+/// Returns whether a client waits for a read. A leader keeps a read even after its client has given up.
+fn has_open_read(cluster: &Cluster) -> bool {
+    let mut calls = cluster.clients.values().filter_map(|client| client.open.as_ref());
+    calls.any(|call| call.operation.command.reads_only())
 }
 
 /// Counts votes. Raft counts the server's own vote only once it is on disk, but this count shows that vote at once.

@@ -66,6 +66,7 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
     let is_missing_item = lesson.is_in_lecture && pending_file(lesson).is_some();
     let find_explanation =
         |direction| slide::find_explanation(lesson, direction).filter(|_| cx.surface.is_presenting);
+    let has_attempt = lesson.at.actions > 0 && lesson.at.solution != SolutionState::Played;
     let sequel = match learn {
         LessonAction::Hint => return Rc::make_mut(lesson).at.hints += 1,
         LessonAction::CopyCode => return copy_code(lesson, cx, false),
@@ -130,7 +131,13 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         | LessonAction::OpenDaily
         | LessonAction::ShowResults(_) => Sequel::Nothing,
     };
+    let drops_attempt =
+        has_attempt && matches!(sequel, Sequel::Play) && lesson.at.solution == SolutionState::Played;
     carry_out(lesson, run, cx, sequel);
+    // Without a word, a saved entry would seem to change.
+    if drops_attempt {
+        cx.screen.notice = Some(Notice { text: phrase!("task.is_reset").to_string(), offer: None });
+    }
 }
 
 /// Shows a part of the explanation on a slide. The close-up opens once the views are updated.

@@ -6,13 +6,14 @@ use std::rc::Rc;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::first_screen::guide::invitation::Invitation;
 use crate::first_screen::guide::{awaits_play, shows_headline, write_headline};
+use crate::first_screen::stage::answers;
 use crate::model::layout::Narrator;
 use crate::model::page::{Page, RunPage};
 use crate::model::run::Run;
 use crate::raft::Time;
 use crate::story::card::{Card, SAFETY_TIPS};
 use crate::story::second_line::{SecondLine, Topic};
-use crate::story::{Action, Narration, harm};
+use crate::story::{Action, Narration, Scene, harm};
 use crate::words::join_sentences;
 use crate::words::language::phrase;
 
@@ -30,7 +31,8 @@ pub fn choose(page: &RunPage, narration: &Narration, card: Option<&Card>, old_ti
     } else if let Alarm::Since(since) = alarm {
         SecondLine::new(Topic::BrokenGuarantee, write_red_line(page, narration, since))
     } else if awaits_play(page.run) {
-        SecondLine::new(Topic::Pause, phrase!("time.awaits_play").to_string())
+        let pause = phrase!("time.awaits_play").to_string();
+        SecondLine::new(Topic::Pause, join_sentences([pause].into_iter().chain(describe_unsent(page.run))))
     } else if !matches!(page.layout().narrator, None | Some(Narrator::Card | Narrator::Script)) {
         SecondLine::default()
     } else if let Some(text) = describe_unsent(page.run) {
@@ -46,11 +48,17 @@ pub fn choose(page: &RunPage, narration: &Narration, card: Option<&Card>, old_ti
     }
 }
 
-/// Says that requests wait because nobody leads; `None` if none does. The ring has no client for them yet.
+/// Says that commands wait because nobody leads, or for a majority; `None` if none does. The ring has no client for them yet.
 fn describe_unsent(run: &Run) -> Option<String> {
-    let count = run.stage.queue.len();
-    let is_stuck = count > 0 && run.now >= run.latest && run.frame.cluster.leader().is_none();
-    is_stuck.then(|| phrase!("story.unsent", n = count).to_string())
+    let first = run.stage.queue.commands().next().filter(|_| run.now >= run.latest)?;
+    let cluster = &run.frame.cluster;
+    if cluster.leader().is_none() {
+        return Some(phrase!("story.unsent", n = run.stage.queue.len()).to_string());
+    }
+    Scene::of(cluster).majority_side.is_none().then(|| {
+        let answer = answers::of_waiting(run, first);
+        format!("{} → {}", answer.command, answer.detail)
+    })
 }
 
 /// Returns the red line without the sentences that the headline has already.

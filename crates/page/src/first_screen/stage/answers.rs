@@ -1,5 +1,7 @@
 //! Puts what became of a command into words, as of the playhead.
 
+use std::cmp::Reverse;
+
 use crate::commands::{order, waiting};
 use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
@@ -8,7 +10,7 @@ use crate::first_screen::stage::network;
 use crate::model::action::{self, Action, QueueAction};
 use crate::model::activity::Role;
 use crate::model::console::answer::{describe_watch, list_changes};
-use crate::model::console::issued::{Listed, RecordedLine, Source};
+use crate::model::console::issued::{Listed, Rank, RecordedLine, Source};
 use crate::model::console::line::{CommandReply, Unrecorded};
 use crate::model::console::spelling::{self, print_operation};
 use crate::model::demo::Mark;
@@ -42,14 +44,18 @@ const MAX_SEARCHED_CALLS: usize = 256;
 /// The write that moves the log's time. *Why?* suggests the same one where any write would do.
 const ANY_WRITE: &str = "INCR writes";
 
-/// Returns the answers to the newest commands, newest first, beginning with those that still wait in the queue.
+/// Returns the answers to the newest commands, newest first. A command that still waits in the queue counts from when it was
+/// entered.
 pub fn latest(page: &RunPage) -> Vec<Answer> {
+    let recording = page.run.player.recording();
     let mut answers = Vec::new();
     for waiting in page.run.stage.queue.commands().rev().take(MAX_ANSWERS) {
-        answers.push(of_waiting(page.run, waiting));
+        let rank = Rank::of_queued(recording, waiting.entered_at, waiting.line.turn);
+        answers.push((rank, of_waiting(page.run, waiting)));
     }
-    answers.extend(list_answered(page).take(MAX_ANSWERS - answers.len()).map(|it| of_command(page, &it)));
-    answers
+    answers.extend(list_answered(page).take(MAX_ANSWERS).map(|it| (it.rank, of_command(page, &it))));
+    answers.sort_by_key(|(rank, _)| Reverse(*rank));
+    answers.into_iter().take(MAX_ANSWERS).map(|(_, answer)| answer).collect()
 }
 
 /// Returns the commands whose answers the field may show, newest first. A story's captions say what its own commands do.

@@ -179,7 +179,8 @@ fn run_typed(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
     cx.effects.push(Effect::SaveInputHistory);
 }
 
-/// Runs the text in the field. A mistake stays there, so that it can be corrected.
+/// Runs the text in the field. A mistake stays there, so that it can be corrected. A single line is then selected, because the
+/// next command would otherwise be appended to it.
 fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let text = Rc::make_mut(&mut cx.screen.field).take_input();
     // Several lines join the history one by one, as they run.
@@ -193,6 +194,8 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
         run_typed(run, role, cx, &quoted);
     }
     cx.effects.push(Effect::FillLine);
+    let is_refused_line = run.stage.mistake.is_some() && !cx.screen.field.input.contains('\n');
+    cx.effects.extend(is_refused_line.then_some(Effect::SelectLine));
     // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
     // command does.
     let covers_ring = cx.surface.is_small && cx.screen.tool() != Some(Tool::Commands);

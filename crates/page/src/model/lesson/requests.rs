@@ -21,19 +21,21 @@ pub struct UpcomingRequest {
     pub command: String,
     /// The server that gets it, or `None` if the client chooses.
     pub server: Option<ServerId>,
+    /// Whether it is the learner's task to send it. Otherwise the step sends it after the answer.
+    pub is_task: bool,
 }
 
 /// Returns the first requests in the script that answers the open question or solves the unstarted task. Later requests
 /// might give the answer away.
 pub fn upcoming(lesson: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest> {
     match lesson.step().map(|step| &step.part) {
-        Some(Part::Ask(ask)) if lesson.is_asking() => opening_requests(&ask.reveal, cluster),
+        Some(Part::Ask(ask)) if lesson.is_asking() => opening_requests(&ask.reveal, cluster, false),
         Some(Part::Do(task))
             if lesson.is_staged()
                 && lesson.at.actions == 0
                 && lesson.at.solution != SolutionState::Played =>
         {
-            opening_requests(&task.solution, cluster)
+            opening_requests(&task.solution, cluster, true)
         }
         Some(Part::Ask(_) | Part::Do(_) | Part::Challenge(_) | Part::Read) | None => Vec::new(),
     }
@@ -41,11 +43,16 @@ pub fn upcoming(lesson: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest>
 
 /// Returns the requests of idle clients, up to the first line that is neither a request nor a cut in the network.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn opening_requests(script: &str, cluster: &Cluster) -> Vec<UpcomingRequest> {
+fn opening_requests(script: &str, cluster: &Cluster, is_task: bool) -> Vec<UpcomingRequest> {
     let is_cut = |line: &Line| matches!(line, Line::Act(Statement::Cut(_) | Statement::Partition(_)));
     let requests = parse_lines(script).filter(|line| !is_cut(line)).map_while(|line| {
         let Line::Act(Statement::Ask { client, operation }) = line else { return None };
-        Some(UpcomingRequest { client, command: operation.command.to_string(), server: operation.at })
+        Some(UpcomingRequest {
+            client,
+            command: operation.command.to_string(),
+            server: operation.at,
+            is_task,
+        })
     });
     requests
         .filter(|request| cluster.clients.get(&request.client).is_none_or(|client| client.open.is_none()))

@@ -266,6 +266,6 @@ fn the_menu_of_a_link_explains_the_vote_that_was_refused_on_it() {
         let ends = Ends { from: ServerId(one).into(), to: ServerId(other).into(), both: true };
         menu::explain_refused_votes(&model.run_page(), ends)
     };
-    assert!(explain(1, 3).is_some_and(|it| it.contains("log is too short")));
+    assert!(explain(1, 3).is_some_and(|it| it.contains("log was too short")));
     assert_eq!(explain(1, 2), None);
 }

@@ -224,7 +224,7 @@ fn a_read_waits_for_every_write_that_can_still_be_saved() {
 fn a_waiting_request_says_why_and_can_be_sent_now() {
     let mut model = steady_cluster();
     paste(&mut model, &["kill S2 S3", "SET a 1", "GET a", "run 2s", "GET b @S1", "GET c @S1 local"]);
-    let answer = answers::latest(&model.run_page()).remove(0);
+    let answer = answers::of_waiting(model.run(), model.run().stage.queue.commands().next().unwrap());
     assert_eq!((&*answer.command, &*answer.detail), ("GET a", "Waits so as not to overtake SET a 1."));
     update(&mut model, answer.send_now.unwrap());
     assert!(model.run().stage.queue.is_empty() && statements(&model).last().unwrap().ends_with("GET a @S1"));

@@ -42,7 +42,7 @@ fn a_server_whose_entry_a_later_leader_commits_has_joined_and_can_be_promoted() 
         offer_promotion(cluster, facts::recent_changes(cluster).last().unwrap()).map(|it| it.1.to_string())
     };
     let mut model = after(3, "add S4; run 10ms; kill S1");
-    assert!(read_answer(&model).starts_with("Not done."));
+    assert!(read_answer(&model).starts_with("May still join"));
     run_lines(&mut model, "run 2s");
     assert_eq!(read_answer(&model), "Joined without a vote. Its leader crashed or was replaced.");
     assert_eq!(find_offer(&model).unwrap(), "promote S4");

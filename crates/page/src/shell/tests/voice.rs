@@ -50,7 +50,7 @@ impl Reader {
     }
 }
 
-fn line(model: &Model) -> SecondLine {
+pub(super) fn line(model: &Model) -> SecondLine {
     let narration = alarm::narrate(&model.run_page());
     let card = guide::advise(&model.run_page()).and_then(|(_, card)| card);
     second_line::choose(&model.run_page(), &narration, card.as_ref(), &[])

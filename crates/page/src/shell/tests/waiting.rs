@@ -56,6 +56,16 @@ fn a_write_that_looks_for_the_leader_is_neither_overtaken_nor_given_up() {
     assert!(model.place.screen.notice.is_none());
 }
 
+#[test]
+fn a_change_that_waits_says_why_and_does_not_hide_a_newer_answer() {
+    let mut model = paused_cluster(5, true);
+    enter_all(&mut model, &["kill S2 S3 S4", "add S6", "SET city Oslo"]);
+    let commands = answers::latest(&model.run_page()).into_iter().map(|answer| answer.command);
+    assert_eq!(Vec::from_iter(commands), ["SET city Oslo", "add S6"]);
+    let line = super::voice::line(&model).text;
+    assert!(line.ends_with("add S6 → Waits: this needs a majority too."), "{line}");
+}
+
 /// What each branch must write, and which branch is open.
 #[derive(Clone, Default)]
 struct Expected {

@@ -19,7 +19,7 @@ use crate::model::layout::LibraryTab;
 use crate::model::page::{ActivityRef, Page};
 use crate::model::practice::Source;
 use crate::model::screen::Dialog;
-use crate::model::visit::{AddressBar, Place, Visit};
+use crate::model::visit::AddressBar;
 use crate::run::assignment::append_locks;
 use crate::shell::course::opening::LESSONS_FRAGMENT;
 use crate::shell::model::Model;
@@ -79,6 +79,12 @@ pub(crate) fn count_covers(page: &Page) -> usize {
     usize::from(page.screen.overlay().is_some() && !is_item)
         + usize::from(has_tool)
         + usize::from(has_picture)
+        + usize::from(has_menu_as_cover(page))
+}
+
+/// Returns whether the menu of a server, a link or a message is open on a small screen, where it is a sheet.
+fn has_menu_as_cover(page: &Page) -> bool {
+    page.surface.is_small && page.has_menu()
 }
 
 /// Brings the browser's history up to date with the model.
@@ -197,16 +203,20 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
 /// Closes the covers that this entry doesn't stand for, because no further press of Back would close them.
 fn close_covers_beyond(model: &mut Model, entry: HistoryEntry) {
     for _ in entry.covers()..count_covers(&model.page()) {
-        close_cover(&mut model.visit, &mut model.place);
+        close_cover(model);
     }
 }
 
-fn close_cover(visit: &mut Visit, place: &mut Place) {
+fn close_cover(model: &mut Model) {
+    let has_menu = has_menu_as_cover(&model.page());
+    let Model { visit, place, .. } = model;
     let screen = &mut place.screen;
     if screen.overlay().is_some() {
         // The search and Share are filled when they open, so they can't simply be shown again.
         let is_filled = |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
         visit.here.closed_dialog = screen.dialog.take().filter(|dialog| !is_filled(dialog));
+    } else if let Some(run) = place.activity.run_mut().filter(|_| has_menu) {
+        screen::close_menu(screen, &mut run.selection);
     } else if screen.tool().is_none() {
         screen.open.set_picture(None);
     } else if let Some(run) = place.activity.run_mut() {

@@ -2,6 +2,8 @@
 //!
 //! Each reading is offered in a spelling that has only this one meaning, so that it can also be typed.
 
+use std::collections::BTreeSet;
+
 use super::Ambiguity;
 use super::spans::{replace, source, sources};
 use crate::script::text::Word;
@@ -82,7 +84,9 @@ fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Am
         let is_json = field.starts_with(b"{") || field.starts_with(b"[");
         is_json || value.starts_with(b"//") || is_even && (is_time(field, value) || is_prose)
     };
-    if !(is_for_redis || pairs.iter().any(is_whole) || is_even && has_own_quotes) {
+    // Nobody sets a field twice, as `db:host db:5432` would.
+    let repeats_field = BTreeSet::from_iter(pairs.iter().map(|(field, _)| field)).len() < pairs.len();
+    if !(is_for_redis || pairs.iter().any(is_whole) || is_even && (has_own_quotes || repeats_field)) {
         return Ok(());
     }
     let mut ambiguity = Ambiguity::new(phrase!("paste.fields"));

@@ -69,6 +69,10 @@ fn a_command_of_redis_keeps_its_meaning_or_is_refused() {
         ],
     );
     assert_refused(
+        "HSET c db:host db:5432",
+        &[r#"HSET c "db:host":"db:5432""#, r#"HSET c db:"host" db:"5432""#],
+    );
+    assert_refused(
         "HSET l p:1 http://a.b",
         &[r#"HSET l "p:1":"http://a.b""#, r#"HSET l p:"1" http:"//a.b""#],
     );

@@ -79,6 +79,16 @@ fn on_a_phone_back_returns_from_the_history_to_the_ring() {
 }
 
 #[test]
+fn on_a_phone_back_closes_the_menu_of_a_server() {
+    let mut tab = Tab::open("");
+    tab.model.surface.is_small = true;
+    tab.send(Action::Select(Some(crate::base::selection::Selection::Server(crate::raft::ServerId(2)))));
+    assert!(tab.model.page().has_menu());
+    tab.go_back();
+    assert_eq!((tab.model.page().has_menu(), tab.has_left_site), (false, false));
+}
+
+#[test]
 fn a_dialog_that_was_closed_costs_no_press_of_back() {
     let mut tab = Tab::open("");
     tab.send(ToolAction::Open(Tool::Events));

@@ -90,6 +90,9 @@ fn clients_are_shown_before_they_ask() {
     learn(&mut model, LessonAction::Answer(None));
     learn(&mut model, LessonAction::Skip);
     assert_eq!(shown(&model), []);
+
+    let model = open_step("13-reads", "through-the-log");
+    assert!(upcoming(model.open_lesson(), &model.run().frame.cluster)[0].is_task);
 }
 
 #[test]

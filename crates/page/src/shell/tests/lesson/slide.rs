@@ -32,6 +32,15 @@ fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
 }
 
 #[test]
+fn the_clicker_says_that_the_solution_replaces_an_attempt() {
+    let mut model = present(Link::lesson("01-one-server", None));
+    enter_line(&mut model, "SET x 5");
+    learn(&mut model, LessonAction::Skip);
+    learn(&mut model, LessonAction::Next);
+    assert_eq!(model.place.screen.notice.as_ref().unwrap().text, "The task begins again.");
+}
+
+#[test]
 fn the_answers_of_a_class_are_not_the_lecturers() {
     let mut model = present(Link::lesson("01-one-server", Some("it-crashes")));
     learn(&mut model, LessonAction::Answer(Some(0)));
