@@ -247,8 +247,8 @@ fn run_statement(
     let cluster = &run.player.checked().cluster;
     let is_managed = manner == Manner::Managed;
     let chooses_client = is_managed && !names_client;
+    run.stage.named_clients = run.stage.named_clients.updated(&run.player);
     if chooses_client {
-        run.stage.named_clients = run.stage.named_clients.updated(&run.player);
         address_request(&mut statement, &run.stage, &run.stage.named_clients, cluster);
     }
     if line.author != Author::Script {
@@ -264,9 +264,7 @@ fn run_statement(
     run.last_statement =
         LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
     let outcome = statements::apply(run, role, cx, statement, line)?;
-    if chooses_client {
-        run.stage.named_clients.add_latest(&run.player);
-    }
+    run.stage.named_clients.add_latest(&run.player);
     newcomers.into_iter().for_each(|newcomers| newcomers.place(run, role, cx));
     run.stage.queue.leaving.extend(leaving);
     Ok(outcome)

@@ -198,9 +198,12 @@ mod tests {
 
     #[test]
     fn a_minority_that_may_still_save_an_earlier_write_is_not_called_unable() {
-        let start = "timeout S1\nrun 100ms\nkill S2\nkill S3\nkill S4";
-        let split = "run 100ms\npartition S1 S2 | S3 S4 S5";
-        assert!(verdicts(&format!("{start}\nSET x 1 @S1\n{split}"))[0].starts_with("S1 No majority"));
-        assert!(verdicts(&format!("{start}\n{split}"))[0].starts_with("S1 Can’t save"));
+        let judge_minority = |request: &str| {
+            let start = ["timeout S1", "run 100ms", "kill S2", "kill S3", "kill S4"];
+            let split = [request, "run 100ms", "partition S1 S2 | S3 S4 S5"];
+            let player = crate::fixture::play_lines(5, start.into_iter().chain(split));
+            sides(&player.checked().cluster)[0].verdict.to_string()
+        };
+        assert_eq!(["SET x 1 @S1", "GET x @S1"].map(judge_minority), ["No majority", "Can’t save"]);
     }
 }

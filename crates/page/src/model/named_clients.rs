@@ -34,11 +34,14 @@ impl NamedClients {
         named
     }
 
-    /// Reads only the statement that was just appended, so that a long paste doesn't take quadratic time.
+    /// Reads only the statement that was just appended, so that a long paste or script doesn't take quadratic time.
+    /// `self` must have been up to date before that statement.
     pub(crate) fn add_latest(&mut self, player: &Player) {
         let acts = &player.recording().acts;
-        if let Some(act) = acts.last().filter(|act| !act.line.continues && acts.len() == self.source.1 + 1) {
-            self.ids.extend(find_named(act, act.line.text.as_deref()));
+        let is_appended = acts.len() == self.source.1 + 1 && player.executed_statement_count() == acts.len();
+        if let Some(act) = acts.last().filter(|_| is_appended) {
+            let first_of_line = acts.iter().rev().find(|act| !act.line.continues);
+            self.ids.extend(find_named(act, first_of_line.and_then(|act| act.line.text.as_deref())));
             self.source = identify(player);
         }
     }

@@ -238,9 +238,11 @@ impl SettingInfo {
 
     /// Finds a setting by name, ignoring case and dashes.
     pub fn named(name: &str) -> Option<&'static SettingInfo> {
-        let plain = |name: &str| name.replace(['-', '_'], "").to_ascii_lowercase();
+        fn plain(name: &str) -> impl Iterator<Item = u8> {
+            name.bytes().filter(|byte| !b"-_".contains(byte)).map(|byte| byte.to_ascii_lowercase())
+        }
         let exact = SETTINGS.iter().find(|info| info.name.eq_ignore_ascii_case(name));
-        exact.or_else(|| SETTINGS.iter().find(|info| plain(info.name) == plain(name)))
+        exact.or_else(|| SETTINGS.iter().find(|info| plain(info.name).eq(plain(name))))
     }
 
     /// Finds a setting by name, or else by prefix.

@@ -85,7 +85,11 @@ pub(super) fn store_command_for(word: &Word) -> Option<&'static str> {
 
 fn canonical_name(word: &Word) -> Option<&'static str> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
-    Some(*name).filter(|name| !TAKE_DIFFERENT_ARGUMENTS.contains(name))
+    has_same_arguments(word, name).then_some(name)
+}
+
+fn has_same_arguments(synonym: &Word, name: &str) -> bool {
+    !TAKE_DIFFERENT_ARGUMENTS.contains(&name) || synonym.is("split")
 }
 
 /// Returns the corrected line for a synonym, or the usage if its arguments do not fit.
@@ -97,9 +101,8 @@ pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
         return StatementInfo::named("disk").map(|info| info.usage.into());
     }
     let same = format!("{name} {}", words.join(" "));
-    let has_same_arguments =
-        !TAKE_DIFFERENT_ARGUMENTS.contains(name) || word.is("isolate") && rest.len() == 1;
-    if has_same_arguments && !rest.is_empty() && parse_line(&same).is_ok() {
+    let fits = has_same_arguments(word, name) || word.is("isolate") && rest.len() == 1;
+    if fits && !rest.is_empty() && parse_line(&same).is_ok() {
         return Some(same);
     }
     let command = || Usage::of(name.as_bytes()).map(|usage| usage.usage);
@@ -173,6 +176,12 @@ mod tests {
                 );
             }
         }
+    }
+
+    #[test]
+    fn split_means_partition_also_in_a_chain() {
+        let chain = |name: &str| parse_lines(&format!("{name} S1 S2 | S3; run 1s")).unwrap();
+        assert_eq!(chain("split"), chain("partition"));
     }
 
     #[test]

@@ -38,7 +38,7 @@ fn write_writes_twice_and_split_does_not_heal() {
 fn crash_stops_only_one_of_two_leaders() {
     journey("a double press with two leaders", async |page: Page| {
         wait_for_leader(&page).await;
-        page.enter_line("run 100ms; split S1 S2; run 1s").await;
+        page.enter_line("run 100ms; partition S1 S2; run 1s").await;
         page.wait_until("document.querySelectorAll('.hit[data-role=leader]').length === 2").await;
         press_twice(&page, "Crash the leader").await;
         page.wait_for_text("again").await;

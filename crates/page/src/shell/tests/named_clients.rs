@@ -3,6 +3,7 @@
 use super::*;
 use crate::model::action::Command;
 use crate::model::branches::BranchAction;
+use crate::model::named_clients::NamedClients;
 use crate::sim::statement::{ClientId, Statement};
 use crate::story::Action as Button;
 
@@ -41,4 +42,14 @@ fn a_name_comes_from_the_recording_and_goes_with_its_line() {
     model.with_run(|run, _, _| run.stage = Default::default());
     enter(&mut model, &["GET lock"]);
     assert_eq!(list_askers(&model), [1, 1, 2]);
+}
+
+#[test]
+fn no_kind_of_line_makes_the_next_one_read_the_whole_recording() {
+    let (mut model, _) = with_a_leader();
+    for line in ["GET x", "c2: SET x 1", "heal", "heal; c3: GET x"] {
+        update(&mut model, Command::Typed(line.into()));
+        let run = model.run();
+        assert_eq!(run.stage.named_clients, NamedClients::of(&run.player), "{line}");
+    }
 }

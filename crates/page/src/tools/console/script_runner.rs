@@ -25,7 +25,7 @@ use crate::time::notes;
 use crate::tools::script_link::describe_wrong_lines;
 use crate::words::language::phrase;
 
-const MAX_LINES_PER_FRAME: usize = 2_000;
+const MAX_LINES_PER_FRAME: usize = 1_000;
 
 /// A longer script runs only after the user confirms.
 const MAX_AUTORUN_LINES: usize = 10_000;
