@@ -6,6 +6,13 @@ use journeys::{Page, journey, sized};
 
 use crate::gestures::{drag, interpolate, message_and_sender};
 
+/// Whether the message that `message_and_sender` finds is far enough from both its ends to be dragged.
+const IS_BETWEEN_SERVERS: &str = "(message => {
+    const centre = it => (box => [box.x + box.width / 2, box.y + box.height / 2])(it.getBoundingClientRect());
+    const distance = server => Math.hypot(...centre(server).map((at, axis) => at - centre(message)[axis]));
+    return message && [...document.querySelectorAll('button[data-server]')].every(it => distance(it) > 70);
+})(document.querySelector('[data-kind=AppendEntries]'))";
+
 #[test]
 fn the_tour_works_without_waits_and_with_long_ones() {
     for &seconds in sized(&[0][..], &[0, 15]) {
@@ -51,7 +58,9 @@ async fn press_the_buttons(page: &Page, pause: Duration) {
     tokio::time::sleep(pause).await;
     page.enter_line("GET name").await;
     page.wait_for("the value", async |page| {
-        page.console_text().await.rsplit_once("GET name")?.1.contains("Ada").then_some(())
+        let console = page.console_text().await;
+        let answer = console.rsplit_once("GET name")?.1;
+        (answer.contains("Ada") && !answer.contains("SET name")).then_some(())
     })
     .await;
 
@@ -69,13 +78,14 @@ async fn use_gestures(page: &Page, pause: Duration) {
     .await;
 
     tokio::time::sleep(pause).await;
-    page.hold_time_when("document.querySelector('[data-kind=AppendEntries]')").await;
+    page.press_key("Escape").await;
+    page.hold_time_when(IS_BETWEEN_SERVERS).await;
     page.send_shortcut(" ").await;
     page.release_time().await;
     page.wait_until_idle().await;
     let (message, sender) = message_and_sender(page).await;
-    drag(page, message, interpolate(message, sender, -0.3)).await;
-    page.wait_until("/(delay|deliver) m/.test(document.querySelector('[role=log]').innerText)").await;
+    drag(page, message, interpolate(message, sender, 0.4)).await;
+    page.wait_until("document.querySelector('[role=log]').innerText.includes('delay m')").await;
 
     let server =
         async |id| page.centre_of(&format!("document.querySelector('button[data-server=S{id}]')")).await;
