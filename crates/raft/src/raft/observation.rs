@@ -242,7 +242,7 @@ impl Observer<'_> {
 
 #[cold]
 #[inline(never)]
-fn record_last_note(checks: &mut Vec<Checked>, effects: &[Effect]) {
+fn record_last_note(checks: &mut [Checked], effects: &[Effect]) {
     if let Some(Effect::Note(note)) = effects.last() {
         record_followup(checks, Followup::Noted(note.clone()));
     }

@@ -156,7 +156,7 @@ fn the_browser_animates_messages_at_slow_speeds() {
 }
 
 /// Pauses with the leader's heartbeats halfway to the followers.
-async fn pause_with_messages_halfway(page: &Page) {
+pub async fn pause_with_messages_halfway(page: &Page) {
     let leader = page.wait_for("a leader", async |page| page.leader().await).await;
     page.press_key("Space").await;
     page.run_command("set timers=off fsync=0ms latency=100ms").await;

@@ -4,14 +4,7 @@ use std::time::Duration;
 
 use journeys::{Page, journey, sized};
 
-use crate::gestures::{drag, interpolate, message_and_sender};
-
-/// Whether the message that `message_and_sender` finds is far enough from both its ends to be dragged.
-const IS_BETWEEN_SERVERS: &str = "(message => {
-    const centre = it => (box => [box.x + box.width / 2, box.y + box.height / 2])(it.getBoundingClientRect());
-    const distance = server => Math.hypot(...centre(server).map((at, axis) => at - centre(message)[axis]));
-    return message && [...document.querySelectorAll('button[data-server]')].every(it => distance(it) > 70);
-})(document.querySelector('[data-kind=AppendEntries]'))";
+use crate::gestures::{drag, interpolate, message_and_sender, pause_with_messages_halfway};
 
 #[test]
 fn the_tour_works_without_waits_and_with_long_ones() {
@@ -79,10 +72,8 @@ async fn use_gestures(page: &Page, pause: Duration) {
 
     tokio::time::sleep(pause).await;
     page.press_key("Escape").await;
-    page.hold_time_when(IS_BETWEEN_SERVERS).await;
-    page.send_shortcut(" ").await;
-    page.release_time().await;
-    page.wait_until_idle().await;
+    page.eval::<()>("document.activeElement.blur()", vec![]).await;
+    pause_with_messages_halfway(page).await;
     let (message, sender) = message_and_sender(page).await;
     drag(page, message, interpolate(message, sender, 0.4)).await;
     page.wait_until("document.querySelector('[role=log]').innerText.includes('delay m')").await;
