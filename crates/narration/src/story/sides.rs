@@ -126,7 +126,7 @@ fn judge_prospects(cluster: &Cluster, servers: &[ServerId], has_majority: bool) 
     }
 }
 
-/// Returns whether a side's leader has so many receipts from before the split that its own side can supply the rest.
+/// Returns whether a side's leader has enough receipts from before the split for its own side to supply the rest.
 fn may_save_earlier_write(cluster: &Cluster, servers: &[ServerId]) -> bool {
     servers.iter().any(|id| {
         let Some((leader, state)) = running_server(cluster, *id).zip(leadership(cluster, *id)) else {
