@@ -76,12 +76,14 @@ fn a_laptop_shows_six_whole_answers_beside_five_keys_and_scrolling_up_holds_the_
         page.emulate_screen(&laptop, THEMES[0]).await;
         page.wait_for_text("Healthy.").await;
         page.enter_line("pause").await;
-        // The empty line skips to the answers.
-        for line in SITTING.into_iter().chain([""]) {
+        // Each command gets its answer before the next, because an overtaken answer is pointed out under the others.
+        for line in SITTING {
             page.type_text(line).await;
             page.press_key("Enter").await;
+            // The empty line skips to the answer.
+            page.press_key("Enter").await;
+            page.wait_until("document.querySelector('.exchange:last-child .answer b') && !document.querySelector('.skip-wait')").await;
         }
-        page.wait_for_text("port: 5432").await;
         for (region, parts, min_count) in
             [(".output", ".exchange", 6), (".data", "[data-key]", 5), (".logs", "[data-of]", 5)]
         {
