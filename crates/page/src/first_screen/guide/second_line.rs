@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use crate::facts;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::first_screen::guide::invitation::Invitation;
 use crate::first_screen::guide::{awaits_play, shows_headline, write_headline};
@@ -11,6 +12,7 @@ use crate::model::layout::Narrator;
 use crate::model::page::{Page, RunPage};
 use crate::model::run::Run;
 use crate::raft::Time;
+use crate::raft::configuration::Configuration;
 use crate::story::card::{Card, SAFETY_TIPS};
 use crate::story::second_line::{SecondLine, Topic};
 use crate::story::{Action, Narration, Scene, harm};
@@ -101,6 +103,8 @@ pub struct ShownLine {
     action: Option<(Time, Option<Action>)>,
     /// The playhead at the latest update, and whether the run was playing then.
     playback: (Time, bool),
+    /// The members at the latest update. A line may count them, so it isn't kept when they change.
+    members: Option<Configuration>,
 }
 
 impl ShownLine {
@@ -129,7 +133,12 @@ impl ShownLine {
             self.retire_tip();
         }
         let wanted = choose(page, narration, card, &self.old_tips);
-        let is_same_story = !is_new_action && !has_jumped;
+        let members = facts::configuration(&page.run.frame.cluster);
+        let has_same_members = self.members.as_ref() == members;
+        if !has_same_members {
+            self.members = members.cloned();
+        }
+        let is_same_story = !is_new_action && !has_jumped && has_same_members;
         let may_wait =
             self.line.topic == Topic::Reason && matches!(wanted.topic, Topic::Reason | Topic::Health);
         // In a run without further events no frame comes that could end the wait.

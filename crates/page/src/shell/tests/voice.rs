@@ -103,6 +103,21 @@ fn a_reason_stays_until_it_is_read_or_the_user_acts() {
 }
 
 #[test]
+fn a_line_that_counts_the_voters_goes_when_a_learner_gets_its_vote() {
+    let mut reader = Reader::new();
+    reader.watch(5);
+    update(&mut reader.model, Command::Typed("add S6".into()));
+    // By now, the receipt that earns S6 its vote is on its way.
+    reader.watch(5);
+    (0..5).for_each(|_| _ = reader.watch_frame());
+    update(&mut reader.model, Command::Typed("kill S6".into()));
+    reader.watch_frame();
+    assert!(reader.shown.line.text.starts_with("S6 has no vote yet"), "{:#?}", reader.read);
+    reader.watch(1);
+    assert!(reader.shown.line.text.contains("4 of"), "{:#?}", reader.read);
+}
+
+#[test]
 fn the_line_takes_the_first_topic_that_applies() {
     let cases: [(&[&str], Topic, &str); 5] = [
         (&["break majority-elects", "timeout S2", "timeout S3", "run 50ms"], Topic::BrokenGuarantee, ""),
