@@ -109,19 +109,19 @@ fn draw_outages(canvas: &mut Canvas, record: &ClientRecord, time: TimeScale, top
 /// Returns the labels of an outage, from long to short.
 fn list_outage_labels(record: &ClientRecord, outage: TimeRange) -> Vec<String> {
     let length = span(outage.length());
-    let mut labels = Vec::new();
-    if let Some((obstacle, part)) = record.find_obstacle(outage) {
-        let why = words::name_obstacle(obstacle);
+    let label = match record.find_obstacle(outage) {
         // A client may go on waiting long after the cluster has recovered.
-        let label = if 5 * part.0 < 4 * outage.length().0 {
+        Some((obstacle, part)) if 5 * part.0 < 4 * outage.length().0 => {
+            let why = words::name_obstacle(obstacle);
             phrase!("clients_chart.outage.why.part", span = &length, why = why, part = span(part))
-        } else {
-            phrase!("clients_chart.outage.why", span = &length, why = why)
-        };
-        labels.push(label.to_string());
-    }
-    labels.push(length);
-    labels
+        }
+        Some((obstacle, _)) => {
+            phrase!("clients_chart.outage.why", span = &length, why = words::name_obstacle(obstacle))
+        }
+        // A write that is sent to the smaller side of a split fails, although the cluster could save it.
+        None => phrase!("clients_chart.outage.despite_leader", span = &length),
+    };
+    vec![label.to_string(), length]
 }
 
 fn draw_leaders(canvas: &mut Canvas, record: &ClientRecord, time: TimeScale, top: i32) {

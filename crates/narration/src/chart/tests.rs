@@ -101,3 +101,9 @@ fn an_outage_blames_its_cause_for_no_longer_than_that_lasted_and_settings_are_ma
     let marks = draw(&record, &Options::for_file(None)).drawing.marks;
     assert!(marks.contains(" (no working leader for 2") && marks.contains(">set prevote=on<"), "{marks}");
 }
+
+#[test]
+fn a_write_that_misses_a_working_leader_is_not_blamed_on_it() {
+    let record = record("partition S1 S2 | S3; cut c2 - S3; c2: SET x 1 @S3; run 1s");
+    assert_has_texts(&draw(&record, &Options::for_file(None)), &["500 ms, despite a working leader"]);
+}

@@ -156,6 +156,10 @@ impl Count {
             (Subject::Receipts { .. }, [_]) if self.is_reached && self.outlook != Outlook::Suspect => {
                 phrase!("tally.majority")
             }
+            // With a rule off, a leader may commit an entry before it has the receipts that Raft asks for.
+            (Subject::Receipts { .. }, [row]) if self.is_reached && row.got.len() < row.needed() => {
+                phrase!("tally.minority")
+            }
             (Subject::Receipts { .. }, [row]) => {
                 phrase!("log.receipts", n = row.got.len(), needed = row.needed())
             }

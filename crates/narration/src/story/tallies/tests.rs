@@ -105,6 +105,12 @@ fn the_deciding_vote_and_the_deciding_receipt_stay_until_there_is_news() {
 }
 
 #[test]
+fn a_commit_without_a_majority_does_not_ask_for_more_receipts() {
+    let lines = format!("break majority-commits\n{ELECTED}\nSET x 1\ndeliver c1 -> S1");
+    assert_eq!(tally(3, &lines).1, ["S1: without a majority!"]);
+}
+
+#[test]
 fn receipts_that_arrive_after_the_majority_are_counted_last() {
     let player = play(3, "timeout S1\nsettle S1 S3\nsettle");
     let counts = Tallies::of(&player.checked().cluster, player.events()).counts;
