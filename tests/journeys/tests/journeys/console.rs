@@ -77,12 +77,14 @@ fn a_laptop_shows_six_whole_answers_beside_five_keys_and_scrolling_up_holds_the_
         page.wait_for_text("Healthy.").await;
         page.enter_line("pause").await;
         // Each command gets its answer before the next, because an overtaken answer is pointed out under the others.
+        let count_answers = "document.querySelectorAll('.exchange:has(.answer b)').length";
         for line in SITTING {
+            let before: usize = page.eval(&format!("return {count_answers}"), vec![]).await;
             page.type_text(line).await;
             page.press_key("Enter").await;
             // The empty line skips to the answer.
             page.press_key("Enter").await;
-            page.wait_until("document.querySelector('.exchange:last-child .answer b') && !document.querySelector('.skip-wait')").await;
+            page.wait_until(&format!("{count_answers} > {before}")).await;
         }
         for (region, parts, min_count) in
             [(".output", ".exchange", 6), (".data", "[data-key]", 5), (".logs", "[data-of]", 5)]
