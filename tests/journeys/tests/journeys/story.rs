@@ -55,10 +55,8 @@ async fn compare_with_pre_vote(page: &Page) {
 
 async fn open_comparison(page: &Page, servers: usize) {
     page.open_tool("Branches").await;
-    page.wait_until(
-        "(document.querySelector('#compare-with')?.focus(), document.querySelector('#compare-with'))",
-    )
-    .await;
+    // The field can't take the focus until the menu has closed, and a click waits for that.
+    page.click_element("#compare-with").await;
     page.type_text("prevote=on").await;
     page.press_key("Enter").await;
     page.wait_until(&format!(
