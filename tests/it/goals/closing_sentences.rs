@@ -1,6 +1,6 @@
 //! Checks that what a learner reads at a task's goal is true of their run, whichever way they took.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raftarium::raft::note::{Note, SteppedDown};
 use raftarium::raft::{Index, ServerId, Term};
@@ -84,8 +84,11 @@ const CLOSINGS: &[Closing] = &[
     ("everybody-wins", "each with only its own vote", |run| {
         let Some(term) = run.term_with_two_leaders() else { return false };
         let mut winners = run.elections.iter().filter(|election| election.term == term);
+        // A vote that is given after the election hasn't helped to win it.
         winners.all(|it| {
-            run.votes(term).iter().all(|(voter, to)| *voter == it.server || !to.contains_key(&it.server))
+            let has_helped =
+                |to: &BTreeMap<ServerId, usize>| to.get(&it.server).is_some_and(|at| *at < it.at);
+            run.votes(term).iter().all(|(voter, to)| *voter == it.server || !has_helped(to))
         })
     }),
     ("grow-to-five", "learned the log first, and only then got its vote", |run| {

@@ -203,7 +203,8 @@ impl<'a> Transcript<'a> {
             Body::Server(Message::RequestVote(it))
                 if (it.candidate_id, it.term) == (election.server, election.term) =>
             {
-                it.last_log_index < entry.index || it.last_log_term < entry.term
+                let has_other_entry = it.last_log_index == entry.index && it.last_log_term != entry.term;
+                it.last_log_index < entry.index || it.last_log_term < entry.term || has_other_entry
             }
             _ => false,
         });
