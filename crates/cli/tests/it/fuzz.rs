@@ -136,9 +136,10 @@ fn bad_arguments_are_explained() {
 }
 
 #[test]
-#[ignore = "needs 2,000 runs; `cargo xtask long-runs` runs it"]
+#[ignore = "needs 16,000 runs; `cargo xtask long-runs` runs it"]
 fn unrestricted_fuzzing_covers_the_whole_language() {
-    let (report, status) = fuzz("--anything --seeds 1500..3500 --events 1000 --keep-going --coverage");
+    // The rarest rule, `keep-log-behind-snapshot`, decides about once in 4,000 runs.
+    let (report, status) = fuzz("--anything --seeds 0..16000 --events 1000 --keep-going --coverage");
     assert_eq!(status, Some(0), "{report}");
     assert!(report.contains("everything that is possible was exercised"), "{report}");
 }
