@@ -377,11 +377,11 @@ fn is_current(call: &Call) -> bool {
 
 /// Returns the code for yes. Every log matches an empty one, so that is the usual answer to such a request.
 fn find_yes(codes: &[UndecodedReply], calls: &[Call]) -> Option<u64> {
-    let start = codes.iter().filter_map(|(id, ..)| calls[*id].position).map(|position| position.index).min();
-    let from_start = codes.iter().filter(|(id, ..)| {
-        is_current(&calls[*id])
-            && calls[*id].position.is_some_and(|at| Some(at.index) == start && at.index <= 1)
-    });
+    // Some authors use index 0 both for an empty log and for the first entry, so only the term tells the two apart.
+    let positions = codes.iter().filter_map(|(id, ..)| calls[*id].position);
+    let start = positions.min_by_key(|at| (at.index, at.term)).filter(|at| at.index <= 1)?;
+    let from_start =
+        codes.iter().filter(|(id, ..)| is_current(&calls[*id]) && calls[*id].position == Some(start));
     let mut counts = BTreeMap::new();
     from_start.for_each(|(_, code, _)| *counts.entry(*code).or_insert(0_usize) += 1);
     counts.iter().max_by_key(|(_, count)| **count).map(|(code, _)| *code)

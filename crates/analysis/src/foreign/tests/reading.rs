@@ -6,6 +6,7 @@ use std::io::Write;
 use serde_json::{Value, json};
 
 use super::{Script, append, decode_utf8, judge};
+use crate::foreign::log::Answer;
 use crate::foreign::spans::{Span, Spans};
 use crate::foreign::{Corrections, Run, Verdict};
 use crate::world::Dice;
@@ -278,4 +279,17 @@ fn spans_behave_like_a_map() {
         let changes = map.iter().filter(|(index, value)| map.get(&(*index - 1)) != Some(value));
         assert_eq!(spans.within(0, 30).count(), changes.count());
     }
+}
+
+#[test]
+fn the_code_for_yes_is_found_where_index_0_also_means_the_first_entry() {
+    let mut script = Script::new();
+    script.vote("ab", 1, (0, 0), true);
+    script.call("ab", "AppendEntries", append(1, (0, 0), &[1], 0), json!({"Term": 1, "Success": 0}));
+    // c lacks the first entry, and refuses more often than b has agreed.
+    for _ in 0..2 {
+        script.call("ac", "AppendEntries", append(1, (0, 1), &[], 0), json!({"Term": 1, "Success": 1}));
+    }
+    let answers = Vec::from_iter(judge(&script.text()).log.calls.iter().map(|call| call.answer));
+    assert_eq!(answers, [Answer::Yes, Answer::Yes, Answer::No, Answer::No]);
 }
