@@ -206,6 +206,15 @@ proptest! {
 }
 
 #[test]
+fn deleting_a_caption_after_a_statement_without_an_event_keeps_the_order_of_lines() {
+    let mut model = three_servers(false);
+    ["settle", "run 1ms"].into_iter().for_each(|line| enter(&mut model, line));
+    let before = all_answers(&model);
+    (0..2).for_each(|_| edit_captions(&mut model, (0, 0)));
+    assert_eq!(all_answers(&model), before);
+}
+
+#[test]
 fn waiting_commands_go_on_after_a_reload() {
     let mut model = three_servers(false);
     let lines = ["SET x \"a\\nb c\"", "GET x", "SET y 2 @S2", "add S4", "remove leader"];
