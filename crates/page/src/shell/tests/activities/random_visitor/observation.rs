@@ -21,7 +21,7 @@ use crate::model::run::Run as PageRun;
 use crate::model::transcript::ItemKey;
 use crate::raft::Time;
 use crate::recording::link::locks::Locks;
-use crate::recording::{CommandLine, Frame, Moment, Player, Recording};
+use crate::recording::{CommandLine, Frame, Moment, Player, Recording, Timed};
 use crate::shell::model::Model;
 use crate::shell::tests::find_reply;
 use crate::sim::statement::Statement;
@@ -231,6 +231,15 @@ impl Branch {
     }
 }
 
+/// Leaves out what real servers did after a branch's end. The page reads that ahead, but it isn't part of the branch yet.
+fn drop_read_ahead(recording: &Recording, end: Time) -> Recording {
+    let mut recording = recording.clone();
+    let is_ahead = |act: &&Timed| act.at > end && matches!(act.statement, Statement::Real(_));
+    let ahead = recording.acts.iter().rev().take_while(is_ahead).count();
+    recording.acts.truncate(recording.acts.len() - ahead);
+    recording
+}
+
 /// The run on screen.
 #[derive(Clone)]
 pub struct Run {
@@ -250,13 +259,14 @@ impl Run {
         let mut other_branches = BTreeMap::new();
         for branch in model.run().branches.all.iter().filter(|branch| branch.id != model.run().branches.open)
         {
-            other_branches.insert(branch.id, Branch::new(model, &branch.run, &branch.queue, &branch.console));
+            let recording = drop_read_ahead(&branch.run, branch.latest);
+            other_branches.insert(branch.id, Branch::new(model, &recording, &branch.queue, &branch.console));
         }
         let outbox = model.services.live.as_ref().map(|live| live.outbox.clone()).unwrap_or_default();
         Run {
             branch: Branch::new(
                 model,
-                model.run().player.recording(),
+                &drop_read_ahead(model.run().player.recording(), model.run().latest),
                 &model.run().stage.queue,
                 &model.run().output,
             ),
