@@ -23,8 +23,10 @@ fn is_expected(activity: Activity, action: Aim) -> bool {
         Aim::Branch => matches!(activity, Activity::FreePlay | Activity::Story),
         Aim::Leave => !matches!(activity, Activity::FreePlay | Activity::Script | Activity::Live),
         Aim::Seek => !matches!(activity, Activity::Puzzle | Activity::Practice),
-        Aim::Search => !is_brief && activity != Activity::Loading,
-        Aim::Command | Aim::Open | Aim::Proceed | Aim::Look | Aim::Wait => true,
+        Aim::Search | Aim::Mistake => !is_brief && activity != Activity::Loading,
+        // Without a run, the page has no command field.
+        Aim::Command => activity != Activity::Loading,
+        Aim::Open | Aim::Proceed | Aim::Look | Aim::Wait => true,
         _ => !is_brief,
     }
 }
