@@ -43,10 +43,10 @@ fn only_the_event_of_a_note_removes_it() {
     player.note("here").unwrap();
     let note = player.events().last().unwrap().id;
     for other in [0, 1, note.0 - 1, note.0 + 1] {
-        assert!(!player.remove_note(EventId(other)), "event {other}");
+        assert!(player.remove_note(EventId(other)).is_none(), "event {other}");
     }
     assert_eq!(player.recording().acts.len(), 1);
-    assert!(player.remove_note(note));
+    assert!(player.remove_note(note).is_some());
     assert_eq!(player.recording().acts.len(), 0);
 }
 

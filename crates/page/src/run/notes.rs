@@ -32,22 +32,19 @@ pub fn delete(run: &mut Run, role: &Role, cx: &mut Context, event: EventId) {
     run.playback.pause(Pause::Waiting);
     branches::push_step(run, role, cx);
     let mut now = run.player.moment();
-    run.player.seek_event(event);
-    let (at, count) = run.player.time_and_event_count();
-    // The removal goes back to the event before the note, and so also past statements that have no event.
-    let statements_with_note = run.player.executed_statement_count();
-    let was_removed = run.player.remove_note(event);
-    if was_removed {
-        now.after = now.after.map(|after| if at == now.at && count <= after { after - 1 } else { after });
+    let removed = run.player.remove_note(event);
+    if let Some((position, note)) = &removed {
+        now.after =
+            now.after.map(|after| if note.at == now.at && note.nth < after { after - 1 } else { after });
         run.caption = CaptionState::default();
-        run.output_mut().shift_after(statements_with_note - 1, -1);
+        run.output_mut().shift_after(*position, -1);
     } else {
         branches::discard_step(run, role);
     }
     refresh_after_renumbering(run, now);
     cx.save();
     run.sync();
-    if was_removed {
+    if removed.is_some() {
         branches::record_playhead(run);
     }
 }

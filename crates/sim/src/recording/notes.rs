@@ -33,18 +33,21 @@ impl Player {
         noted
     }
 
-    /// Removes a note and seeks to just before it. Returns false if the event is not a note.
-    pub fn remove_note(&mut self, event: EventId) -> bool {
+    /// Removes a note and seeks to the event before it. Returns the note with its position in the recording, or `None` if
+    /// the event is not a note.
+    pub fn remove_note(&mut self, event: EventId) -> Option<(usize, Timed)> {
         let is_note =
             |it: &Event| matches!(&it.trigger, Trigger::Act(act) if matches!(**act, Statement::Note(_)));
         self.seek_event(event);
         if !self.events().last().is_some_and(|last| last.id == event && is_note(last)) {
-            return false;
+            return None;
         }
-        let index = self.executed_statements - 1;
+        // Statements without an event, such as `settle`, may have been executed since.
+        let index = (0..self.executed_statements)
+            .rfind(|index| matches!(self.recording.acts[*index].statement, Statement::Note(_)))?;
         self.seek_event(EventId(event.0 - 1));
         let mut later: Vec<Timed> = self.recording.acts.from(self.executed_statements).cloned().collect();
-        // Statements without an event may stand before the note.
+        // Statements without an event may also come before the note.
         let place = index - self.executed_statements;
         let note = later.remove(place);
         let mut whole = take(&mut self.timeline);
@@ -57,6 +60,6 @@ impl Player {
             act.nth = act.nth.saturating_sub(1);
         }
         self.recording.acts.extend(later);
-        true
+        Some((index, note))
     }
 }

@@ -215,6 +215,15 @@ fn deleting_a_caption_after_a_statement_without_an_event_keeps_the_order_of_line
 }
 
 #[test]
+fn deleting_a_caption_keeps_a_later_statement_without_an_event() {
+    let mut model = three_servers(false);
+    add_caption(&mut model);
+    ["run 1ms", "settle", "run 1ms"].into_iter().for_each(|line| enter(&mut model, line));
+    edit_captions(&mut model, (0, 100));
+    assert_eq!(Vec::from_iter(acts(&model).iter().map(|act| act.statement.to_string())), ["settle"]);
+}
+
+#[test]
 fn waiting_commands_go_on_after_a_reload() {
     let mut model = three_servers(false);
     let lines = ["SET x \"a\\nb c\"", "GET x", "SET y 2 @S2", "add S4", "remove leader"];
