@@ -16,6 +16,20 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
+/// Supplies the English phrases. The profile of these tests leaves them out, because the development page fetches them.
+fn supply_english() {
+    raftarium_sim::words::language::supply_english(|name| {
+        let text = match name {
+            "english-first.txt" => include_str!("../crates/sim/src/words/languages/english-first.txt"),
+            "english.txt" => include_str!("../crates/sim/src/words/languages/english.txt"),
+            "english-later.txt" => include_str!("../crates/sim/src/words/languages/english-later.txt"),
+            "english-paper.txt" => include_str!("../crates/sim/src/words/languages/english-paper.txt"),
+            other => panic!("the tests lack {other}"),
+        };
+        text.into()
+    });
+}
+
 #[wasm_bindgen_test]
 fn the_browser_provides_a_document() {
     let window = web_sys::window().expect("the tests run in a window");

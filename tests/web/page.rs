@@ -30,6 +30,7 @@ impl Page {
 
     /// Opens a page with the storage of earlier ones.
     async fn open() -> Page {
+        crate::supply_english();
         let root: HtmlElement = document().create_element("div").expect("an element").unchecked_into();
         document().body().expect("a body").append_child(&root).expect("it has room");
         let handle = yew::Renderer::<App>::with_root(root.clone().into()).render();

@@ -26,6 +26,7 @@ struct Stage {
 impl Stage {
     /// Five servers of which one leads, with messages in flight.
     async fn new() -> Stage {
+        crate::supply_english();
         let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).expect("it begins");
         while player.frame().cluster.leader().is_none() {
             player.step();
