@@ -237,7 +237,8 @@ async fn a_run_survives_a_reload() {
     assert_eq!(state.trim(), "Messages are being lost.");
     assert!(page.text(".status .second-line").starts_with(state.trim()), "{}", page.text(".status"));
     assert_eq!(page.all("[data-run='Run 1']").len(), 1);
-    assert!(page.all(".output .clicked").len() >= 3);
+    let commands = page.text(".output");
+    assert!(["set loss=20%", "SET x 1", "kill S2"].iter().all(|line| commands.contains(line)), "{commands}");
     page.unmount();
 }
 
