@@ -69,7 +69,7 @@ fn a_site_has_the_app_and_only_its_owners_lessons() {
         build.args(["lesson", "build", "course", "out", "--site"]).args(flags).current_dir(folder);
         let built = build.output().unwrap();
         assert!(built.status.success(), "{built:?}");
-        let has_solution = read("lessons/challenge-crash.json").contains("kill S2\\n");
+        let has_solution = read("lessons/challenge-crash.json").contains(r#""kill S2""#);
         let has_notes = read("lessons/notes.html").contains("Wait for hands");
         assert_eq!([has_solution, has_notes], expected, "{flags:?}");
     }
