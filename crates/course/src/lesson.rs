@@ -31,6 +31,8 @@ pub mod check;
 #[cfg(feature = "texts")]
 pub mod course;
 #[cfg(feature = "texts")]
+pub mod hand_out;
+#[cfg(feature = "texts")]
 pub mod json;
 #[cfg(feature = "texts")]
 pub mod markdown;

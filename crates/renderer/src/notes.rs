@@ -14,7 +14,7 @@ pub fn render_page(course: &Course) -> String {
             "What to say and what to ask the room, step by step. In the app, P presents and the notes open in a window \
              of their own."
         }
-        false => "This site has no speaker's notes. In the app, P presents.",
+        false => "These pages have no speaker's notes. In the app, P presents.",
     };
     let mut body = format!(
         "<h1>For lecturers</h1>\n<p class=\"question\">{introduction}</p>\n\

@@ -84,6 +84,15 @@ mod tests {
     }
 
     #[test]
+    fn no_file_has_a_withheld_hint_in_any_edition_or_language() {
+        let hints = ["Press it", "Drücke ihn"];
+        assert!(find_files(Course::withhold_solutions, &hints).contains(&"challenges.html".into()));
+        assert_eq!(find_files(Course::withhold_hints, &hints), [""; 0]);
+        let translated = find_files(Course::withhold_hints, &["Der letzte ist aus"]);
+        assert!(translated.contains(&"languages/de/challenge-crash.json".into()), "{translated:?}");
+    }
+
+    #[test]
     fn no_file_has_withheld_notes_in_any_language() {
         let notes = ["Wait for hands", "Warte auf Hände"];
         assert_eq!(

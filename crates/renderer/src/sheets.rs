@@ -201,7 +201,7 @@ fn render_challenges(sheets: &[Sheet]) -> String {
         body += &collapsed_section("The script with which it begins", &render_script(&challenge.start.text));
         body += &format!("{}</section>\n", render_task(&sheet.task, ""));
     }
-    page("challenges.html", "Challenges", "Goals to reach on a live Raft cluster, with hints.", &body)
+    page("challenges.html", "Challenges", "Goals to reach on a live Raft cluster.", &body)
 }
 
 fn render_entries(course: &Course, file: &str, title: &str, description: &str, entries: &[Entry]) -> String {

@@ -5,7 +5,7 @@ mod out_folder;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 use raftarium_renderer::{fallback, folder, hosting, languages};
 
 use super::destination::{Destination, write_all};
@@ -16,6 +16,7 @@ use crate::lesson::check::{
 };
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::OWN_COURSE_START;
+use crate::lesson::hand_out::Included;
 use crate::script::error::escaped;
 use out_folder::OutFolder;
 
@@ -44,6 +45,8 @@ pub enum Lesson {
     },
     /// Renders all lessons and challenges of a folder: data for the app, and plain pages.
     ///
+    /// Leaves out the speaker's notes, and the challenges' hints and solutions, unless you ask for them.
+    ///
     /// If `RAFTARIUM_SITE` holds the site's address, the previews of its links get a picture.
     ///
     /// Exit status: 0 on success, 1 if a text has an error, 2 if a file cannot be read or written.
@@ -54,16 +57,11 @@ pub enum Lesson {
         /// The output folder. It is created if necessary.
         #[arg(value_name = "OUT")]
         out: PathBuf,
-        /// Write a complete site for any static host: the app, with these lessons as its course. It leaves out the
-        /// challenges' solutions and the speaker's notes.
+        /// Write a complete site for any static host: the app, with these lessons as its course.
         #[arg(long)]
         site: bool,
-        /// Publish the challenges' solutions on the site.
-        #[arg(long, requires = "site")]
-        with_solutions: bool,
-        /// Publish the speaker's notes on the site.
-        #[arg(long, requires = "site")]
-        with_notes: bool,
+        #[command(flatten)]
+        extras: Extras,
         /// Also replace files in OUT that aren't from an earlier build, or that have been changed since.
         #[arg(long)]
         force: bool,
@@ -84,12 +82,64 @@ pub enum Lesson {
     },
 }
 
+/// The options that give students what only their teacher reads by default.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct Extras {
+    /// Include the lessons' speaker's notes.
+    #[arg(long)]
+    with_notes: bool,
+    /// Include the challenges' hints.
+    #[arg(long)]
+    with_hints: bool,
+    /// Include the challenges' solutions.
+    #[arg(long)]
+    with_solutions: bool,
+}
+
+impl Extras {
+    pub(super) fn included(self) -> Included {
+        Included { notes: self.with_notes, hints: self.with_hints, solutions: self.with_solutions }
+    }
+
+    /// Returns a sentence for each thing that this course has, and that students don't get.
+    pub(super) fn describe_omissions(self, course: &Course) -> Vec<&'static str> {
+        let has_notes = course.lessons.iter().flat_map(|it| &it.steps).any(|step| !step.notes.is_empty());
+        let has_challenges = !course.challenges.is_empty();
+        let omissions = [
+            (has_notes && !self.with_notes, "The speaker's notes are left out; --with-notes includes them."),
+            (
+                has_challenges && !self.with_hints,
+                "The challenges' hints are left out; --with-hints includes them.",
+            ),
+            (
+                has_challenges && !self.with_solutions,
+                "The challenges' solutions are left out; --with-solutions includes them.",
+            ),
+        ];
+        omissions.into_iter().filter(|(applies, _)| *applies).map(|(_, sentence)| sentence).collect()
+    }
+
+    fn withhold_others(self, course: &mut Course) {
+        if !self.with_notes {
+            course.withhold_notes();
+        }
+        if !self.with_hints {
+            course.withhold_hints();
+        }
+        if !self.with_solutions {
+            course.withhold_solutions();
+        }
+    }
+}
+
 /// Runs the subcommand and returns its exit status.
 pub fn lesson(arguments: &Lesson) -> ExitCode {
-    let (Lesson::Check { folder } | Lesson::Build { folder, .. } | Lesson::Translate { folder, .. }) =
-        arguments;
-    let (folder, files) = match folder::read_with_languages(folder) {
-        Ok(files) => nest_single_lesson(folder, files),
+    let (Lesson::Check { folder: given }
+    | Lesson::Build { folder: given, .. }
+    | Lesson::Translate { folder: given, .. }) = arguments;
+    let read = folder::read_with_languages(given).and_then(|files| nest_single_lesson(given, files));
+    let (folder, files) = match read {
+        Ok(course) => course,
         Err(why) => {
             eprintln!("{why}");
             return ExitCode::from(2);
@@ -152,19 +202,14 @@ pub fn lesson(arguments: &Lesson) -> ExitCode {
     }
     let written = match arguments {
         Lesson::Check { .. } => Ok(()),
-        Lesson::Build { out, site, force, with_solutions, with_notes, .. } => {
-            if *site && !with_solutions {
-                course.withhold_solutions();
-                output
-                    .line("The site leaves out the challenges' solutions; --with-solutions publishes them.");
-            }
-            if *site && !with_notes {
-                course.withhold_notes();
-                output.line("The site leaves out the speaker's notes; --with-notes publishes them.");
-            }
-            build(&course, &files, *site).and_then(|built| {
-                OutFolder { path: out, is_site: *site, is_forced: *force }.write(built, &folder, files.keys())
-            })
+        Lesson::Build { out, site, force, extras, .. } => {
+            let omissions = extras.describe_omissions(&course);
+            extras.withhold_others(&mut course);
+            let out = OutFolder { path: out, is_site: *site, is_forced: *force };
+            out.check_apart_from(given)
+                .and_then(|()| build(&course, &files, *site))
+                .and_then(|built| out.write(built, &folder, files.keys()))
+                .map(|()| omissions.into_iter().for_each(|sentence| output.line(sentence)))
         }
         Lesson::Translate { code, names, .. } => {
             languages::prepare(&course, &files, code, names).and_then(|files| {
@@ -183,17 +228,19 @@ pub fn lesson(arguments: &Lesson) -> ExitCode {
     }
 }
 
-/// Treats a folder that holds a `lesson.md` as one lesson of its parent folder.
-fn nest_single_lesson(folder: &Path, files: Files) -> (PathBuf, Files) {
+/// Treats a folder that holds a `lesson.md` as one lesson of its parent folder, with the challenges that it names.
+fn nest_single_lesson(folder: &Path, files: Files) -> Result<(PathBuf, Files), String> {
     let name =
         folder.canonicalize().ok().and_then(|whole| Some(whole.file_name()?.to_string_lossy().into_owned()));
     match name.filter(|_| files.contains_key("lesson.md")) {
         Some(name) => {
             let files = files.into_iter().map(|(path, text)| (format!("{name}/{path}"), text)).collect();
             let above = folder.parent().filter(|_| folder.file_name().is_some());
-            (above.map_or_else(|| folder.join(".."), Path::to_path_buf), files)
+            let course = above.map_or_else(|| folder.join(".."), Path::to_path_buf);
+            let files = folder::add_challenges(files, &course)?;
+            Ok((course, files))
         }
-        None => (folder.to_path_buf(), files),
+        None => Ok((folder.to_path_buf(), files)),
     }
 }
 

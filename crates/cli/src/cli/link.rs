@@ -4,10 +4,13 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Args, ValueEnum};
+use raftarium_renderer::folder::list_missing_challenges;
 
 use super::file;
+use super::lesson::Extras;
 use super::output::Output;
-use crate::lesson::parcel;
+use crate::lesson::course::{Course, Files};
+use crate::lesson::{hand_out, parcel};
 use crate::raft::Time;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{MAX_LINK_LENGTH, Options};
@@ -48,6 +51,8 @@ pub struct Link {
     /// Which branches of a saved run the link holds. Default: all, but with --lock only the open one.
     #[arg(long, value_name = "WHICH")]
     branches: Option<Branches>,
+    #[command(flatten)]
+    extras: Extras,
 }
 
 /// The values of `--branches`.
@@ -63,7 +68,7 @@ pub fn link(arguments: &Link) -> ExitCode {
     let locks = Locks::read(&arguments.lock.join(","));
     if let Some(files) = super::lesson::read_lessons(&arguments.file) {
         let locks = if locks.is_empty() { String::new() } else { format!("&locks={}", locks.print()) };
-        return match files.map(|files| parcel::encode(&files)) {
+        return match files.map(|files| encode_lessons(&name, &files, arguments.extras)) {
             Ok(Ok(fragment)) => print(&name, &arguments.page, &(fragment + &locks)),
             Ok(Err(why)) => fail(&name, why),
             Err(why) => {
@@ -100,6 +105,19 @@ pub fn link(arguments: &Link) -> ExitCode {
         return fail(&name, why);
     }
     print(&name, &arguments.page, &fragment)
+}
+
+/// Returns the fragment that students get, and reports what it lacks.
+fn encode_lessons(name: &str, files: &Files, extras: Extras) -> Result<String, &'static str> {
+    let prepared = hand_out::prepare(files, extras.included());
+    let fragment = parcel::encode(&prepared)?;
+    for sentence in extras.describe_omissions(&Course::read(files, &Files::new()).0) {
+        eprintln!("{sentence}");
+    }
+    for path in list_missing_challenges(&prepared) {
+        eprintln!("{name}: there is no {}, so it opens only if the page has that challenge", escaped(&path));
+    }
+    Ok(fragment)
 }
 
 fn print(name: &str, page: &str, fragment: &str) -> ExitCode {

@@ -42,7 +42,7 @@ fn write_own_course() -> tempfile::TempDir {
 
 fn run_build(lessons: &Path, out: &Path, site: &str, sources: &str) -> Output {
     let mut build = Command::new(program());
-    build.args(["lesson", "build"]).args([lessons, out]);
+    build.args(["lesson", "build", "--with-notes", "--with-hints", "--with-solutions"]).args([lessons, out]);
     build.env("RAFTARIUM_SITE", site).env("RAFTARIUM_SOURCES", sources).output().unwrap()
 }
 
@@ -236,7 +236,8 @@ fn every_page_has_a_preview_and_a_picture_if_its_address_is_known() {
 #[test]
 fn a_wrong_address_of_the_site_is_refused() {
     let course = write_own_course();
-    let out = course.path().join("out");
+    let elsewhere = tempfile::tempdir().unwrap();
+    let out = elsewhere.path().join("out");
     for site in ["example.org", "https://", "https://example.org/#lessons", "https://example.org/\">"] {
         let output = run_build(course.path(), &out, site, "");
         assert_eq!(output.status.code(), Some(2), "{site}");

@@ -7,6 +7,7 @@ mod command_line;
 mod encodings;
 mod exports;
 mod fuzz;
+mod hand_outs;
 #[path = "../../../../tests/common/invocation.rs"]
 mod invocation;
 mod lesson_pages;

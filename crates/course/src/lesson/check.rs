@@ -73,6 +73,9 @@ pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
 fn check_challenge(player: &mut LessonChecker, sheet: &Sheet) {
     let known_faults = player.faults.len();
     player.play(&sheet.challenge.start);
+    if sheet.task.outline.is_some() {
+        return;
+    }
     let before = player.stage.acts().len();
     player.check_task(&sheet.task);
     if player.faults.len() == known_faults && !player.stage.is_spent() {

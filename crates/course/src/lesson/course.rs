@@ -121,6 +121,13 @@ impl Course {
         }
     }
 
+    /// Removes the hints of each edition of each challenge, so that nothing can render them.
+    pub fn withhold_hints(&mut self) {
+        for sheet in self.challenges.iter_mut().chain(&mut self.earlier_editions) {
+            sheet.task.hints.clear();
+        }
+    }
+
     /// Removes the speaker's notes, so that nothing can render them.
     pub fn withhold_notes(&mut self) {
         for step in self.lessons.iter_mut().flat_map(|lesson| &mut lesson.steps) {

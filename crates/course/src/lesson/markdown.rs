@@ -46,6 +46,18 @@ pub struct Block {
     /// The rest of the opening fence's line.
     pub argument: String,
     pub body: Passage,
+    /// Its lines with both fences, counted from 1.
+    pub lines: Range<usize>,
+}
+
+impl Block {
+    /// Returns the path of the script that the block names, which is beside the block's own file.
+    pub(super) fn script_path(&self) -> String {
+        match self.body.file.rsplit_once('/') {
+            Some((folder, _)) => format!("{folder}/{}", self.argument),
+            None => self.argument.clone(),
+        }
+    }
 }
 
 /// A link in a text.
@@ -182,7 +194,7 @@ fn without_quotes(value: &str) -> &str {
 /// A heading or directive, with its line numbers.
 enum Element {
     Heading(usize),
-    Block(Block, Range<usize>),
+    Block(Block),
 }
 
 struct SectionSplitter<'a> {
@@ -216,8 +228,8 @@ impl SectionSplitter<'_> {
         }
         let body = lines.start + 1..lines.end - usize::from(is_closed);
         let body = Passage { line: body.start, text: self.text(body), file: self.source.file.clone() };
-        let block = Block { word: small, argument: argument.trim().into(), body };
-        self.elements.push(Element::Block(block, lines));
+        let block = Block { word: small, argument: argument.trim().into(), body, lines };
+        self.elements.push(Element::Block(block));
     }
 
     /// Returns the introduction and the sections, starting at line `from`.
@@ -231,7 +243,8 @@ impl SectionSplitter<'_> {
     }
 
     fn section(&self, heading: Option<usize>, lines: Range<usize>) -> Section {
-        let within = |mark: &&Element| matches!(mark, Element::Block(_, at) if lines.contains(&at.start));
+        let within =
+            |mark: &&Element| matches!(mark, Element::Block(block) if lines.contains(&block.lines.start));
         let blocks: Vec<&Element> = self.elements.iter().filter(within).collect();
         let is_cut = |line: usize| blocks.iter().any(|mark| mark.contains_line(line));
         let kept = lines.clone().map(|line| if is_cut(line) { "" } else { self.line(line) });
@@ -264,11 +277,11 @@ impl Element {
     }
 
     fn block(&self) -> Option<&Block> {
-        if let Element::Block(block, _) = self { Some(block) } else { None }
+        if let Element::Block(block) = self { Some(block) } else { None }
     }
 
     fn contains_line(&self, line: usize) -> bool {
-        matches!(self, Element::Block(_, lines) if lines.contains(&line))
+        matches!(self, Element::Block(block) if block.lines.contains(&line))
     }
 }
 

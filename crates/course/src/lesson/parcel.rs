@@ -3,6 +3,8 @@
 //! A link never holds rendered HTML. The page that opens it renders the Markdown, so a stranger's text stays text.
 
 use super::course::Files;
+use super::markdown::{self, Block};
+use super::target::Target;
 use crate::recording::link::packed::{Format, PackError};
 use crate::words::language::phrase;
 
@@ -10,14 +12,28 @@ pub const MARK: &str = "#own-lesson=";
 const FORMAT: Format = Format { mark: MARK, version: 2, max_bytes: 256 << 10 };
 /// The same format, for scripts that have the [old meanings](crate::script::meanings).
 const OLD_FORMAT: Format = Format { version: 1, ..FORMAT };
+/// The same format, for a link with outlines. Earlier releases would drop those challenges without a word.
+const FORMAT_WITH_OUTLINES: Format = Format { version: 3, ..FORMAT };
+const OUTLINE_EXTENSION: &str = ".outline";
 
 /// An empty file that marks the files from a link of version 1. It stays with them, so they are shared as version 1 again.
 pub(super) const OLD_MEANINGS_FILE: &str = "old-meanings";
 
+/// Returns the path of the [outline](super::outline) that takes the place of a challenge's withheld solution.
+pub(super) fn outline_path(challenge_path: &str) -> String {
+    format!("{challenge_path}{OUTLINE_EXTENSION}")
+}
+
 /// Returns the fragment that holds these files, or says that they are too large.
 pub fn encode(files: &Files) -> Result<String, &'static str> {
     let mut files = files.clone();
-    let format = if files.remove(OLD_MEANINGS_FILE).is_some() { OLD_FORMAT } else { FORMAT };
+    let format = if files.keys().any(|path| path.ends_with(OUTLINE_EXTENSION)) {
+        FORMAT_WITH_OUTLINES
+    } else if files.remove(OLD_MEANINGS_FILE).is_some() {
+        OLD_FORMAT
+    } else {
+        FORMAT
+    };
     format.pack(&serde_json::json!(files).to_string()).map_err(describe)
 }
 
@@ -25,7 +41,10 @@ pub fn encode(files: &Files) -> Result<String, &'static str> {
 pub fn decode(text: &str) -> Option<Result<Files, &'static str>> {
     let read = |text: Vec<u8>| serde_json::from_slice::<Files>(&text).map_err(|_| PackError::Damaged);
     let files = match OLD_FORMAT.unpack(text)? {
-        Err(PackError::Newer) => FORMAT.unpack(text)?.and_then(read),
+        Err(PackError::Newer) => match FORMAT.unpack(text)? {
+            Err(PackError::Newer) => FORMAT_WITH_OUTLINES.unpack(text)?.and_then(read),
+            unpacked => unpacked.and_then(read),
+        },
         old => old.and_then(read).map(|mut files| {
             files.insert(OLD_MEANINGS_FILE.into(), String::new());
             files
@@ -57,21 +76,44 @@ pub fn id_of(name: &str) -> String {
 }
 
 /// Returns the file at `path` with all that it needs: the challenges and scripts that it names, and the two lists.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn select(files: &Files, path: &str) -> Files {
-    let is_main =
-        |other: &str| [path, "glossary.md", "misconceptions.md", OLD_MEANINGS_FILE].contains(&other);
-    let mut chosen: Files = files.clone().into_iter().filter(|(other, _)| is_main(other)).collect();
-    // A lesson names challenges, and both name scripts.
-    for (start, end) in [("challenges/", ".md"), ("", ".raft")] {
-        let is_named = |other: &str| {
-            let name = other.strip_suffix(end).and_then(|it| it.rsplit('/').next());
-            other.starts_with(start)
-                && name.is_some_and(|name| chosen.values().any(|text| text.contains(name)))
-        };
-        let named: Files = files.clone().into_iter().filter(|(other, _)| is_named(other)).collect();
-        chosen.extend(named);
+    let mut chosen = Files::new();
+    let mut wanted = vec![path.to_owned()];
+    while let Some(path) = wanted.pop() {
+        let Some(text) = files.get(&path) else { continue };
+        if chosen.insert(path.clone(), text.clone()).is_none() && path.ends_with(".md") {
+            wanted.extend(list_named_files(&path, text));
+            wanted.push(outline_path(&path));
+        }
+    }
+    for list in ["glossary.md", "misconceptions.md", OLD_MEANINGS_FILE] {
+        chosen.extend(files.get(list).map(|text| (list.to_owned(), text.clone())));
     }
     chosen
+}
+
+/// Returns the paths of the scripts that a lesson or challenge plays, and of the challenges that it has or links to.
+pub fn list_named_files(path: &str, text: &str) -> Vec<String> {
+    let (page, _) = markdown::page(&path.into(), text);
+    let challenge_path = |id: &str| format!("challenges/{id}.md");
+    let mut paths = Vec::new();
+    for section in page.sections.iter().chain([&page.intro]) {
+        let mut passages = vec![&section.prose];
+        for block @ Block { word, argument, body, .. } in &section.blocks {
+            match word.as_str() {
+                "challenge" => paths.push(challenge_path(body.text.trim())),
+                "show" | "reveal" | "solution" if !argument.is_empty() => paths.push(block.script_path()),
+                _ => passages.push(body),
+            }
+        }
+        for link in passages.into_iter().flat_map(markdown::links) {
+            if let Target::Challenge(id) = Target::read(&link.target.text) {
+                paths.push(challenge_path(id));
+            }
+        }
+    }
+    paths
 }
 
 #[cfg(test)]
@@ -119,11 +161,11 @@ mod tests {
     #[test]
     fn one_lesson_takes_only_what_it_needs() {
         let all = [
-            ("a/lesson.md", "mine, long.raft"),
+            ("a/lesson.md", "Before the exam, try [this](challenge:mine).\n\n```show long.raft\n```"),
             ("a/long.raft", ""),
             ("b/lesson.md", "exam"),
             ("challenges/exam.md", ""),
-            ("challenges/mine.md", "start.raft"),
+            ("challenges/mine.md", "```show start.raft\n```"),
             ("challenges/start.raft", ""),
         ];
         let chosen = select(&all.map(|(path, text)| (path.into(), text.into())).into(), "a/lesson.md");

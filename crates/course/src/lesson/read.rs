@@ -10,6 +10,7 @@ use super::attempt::Assignment;
 use super::data::Dial;
 use super::markdown::{Block, Page, Section, page};
 use super::outline::Outline;
+use super::parcel::outline_path;
 use super::view::ViewBlock;
 use super::{Challenge, Fault, Goal, Means, Passage};
 use crate::raft::Micros;
@@ -222,6 +223,11 @@ fn read_dial(passage: &Passage) -> Result<Dial, Fault> {
     }
 }
 
+/// Splits a line of a `do` block into its key, in lower case, and its value. Returns `None` if it has no colon.
+pub(super) fn split_key(line: &str) -> Option<(String, &str)> {
+    line.split_once(':').map(|(key, value)| (key.trim().to_lowercase(), value))
+}
+
 struct Reader<'a> {
     scripts: &'a Scripts,
     faults: Vec<Fault>,
@@ -305,9 +311,7 @@ impl Reader<'_> {
             self.faults
                 .push(body.fault(format!("expected an empty block, because it names {}", block.argument)));
         }
-        let folder = body.file.rsplit_once('/').map_or("", |(folder, _)| folder);
-        let path =
-            if folder.is_empty() { block.argument.clone() } else { format!("{folder}/{}", block.argument) };
+        let path = block.script_path();
         match self.scripts.get(&path) {
             Some(text) => Some(Passage { file: path.into(), line: 1, text: text.clone() }),
             None => {
@@ -329,8 +333,7 @@ impl Reader<'_> {
                 line: body.line + below,
                 text: text.trim().into(),
             };
-            let value = line.split_once(':').map(|(key, value)| (key.trim().to_lowercase(), value));
-            match value.as_ref().map(|(key, value)| (key.as_str(), *value)) {
+            match split_key(line).as_ref().map(|(key, value)| (key.as_str(), *value)) {
                 Some(("goal", value)) => {
                     goals.extend(goal(passage(value)).map_err(|fault| self.faults.push(fault)));
                 }
@@ -348,15 +351,18 @@ impl Reader<'_> {
         if goals.is_empty() {
             self.faults.push(body.fault("a task has a goal: expected `goal: CONDITION`"));
         }
-        if hints.is_empty() {
+        let outline =
+            self.scripts.get(&outline_path(&body.file)).and_then(|it| serde_json::from_str(it).ok());
+        if hints.is_empty() && outline.is_none() {
             self.faults.push(body.fault("a task has a hint: expected `hint: …`"));
         }
-        let Some(solution) = solution.and_then(|block| self.read_script(block)) else {
+        let withheld = outline.is_some().then(|| Passage { text: String::new(), ..body.clone() });
+        let Some(solution) = withheld.or_else(|| self.read_script(solution?)) else {
             self.faults.push(body.fault("a task has a solution: expected a block ```solution"));
             return None;
         };
         let text = Passage { text: text.join("\n").trim().into(), ..body.clone() };
-        Some(Task { text, goals, hints, explanation: then, dial, solution, outline: None, means })
+        Some(Task { text, goals, hints, explanation: then, dial, solution, outline, means })
     }
 
     fn read_question(&mut self, block: &Block, reveal: Option<&Block>) -> Option<Ask> {

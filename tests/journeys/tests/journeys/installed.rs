@@ -61,9 +61,10 @@ fn a_site_has_the_app_and_only_its_owners_lessons() {
     fs::write(folder.join("course/challenges/crash.md"), challenge).unwrap();
     let read = |name: &str| fs::read_to_string(folder.join("out").join(name)).unwrap();
     for (flags, expected) in [
-        (&["--with-solutions"][..], [true, false]),
-        (&["--with-notes"], [false, true]),
-        (&[], [false, false]),
+        (&["--with-solutions"][..], [true, false, false]),
+        (&["--with-notes"], [false, true, false]),
+        (&["--with-hints"], [false, false, true]),
+        (&[], [false; 3]),
     ] {
         let mut build = installed();
         build.args(["lesson", "build", "course", "out", "--site"]).args(flags).current_dir(folder);
@@ -71,7 +72,8 @@ fn a_site_has_the_app_and_only_its_owners_lessons() {
         assert!(built.status.success(), "{built:?}");
         let has_solution = read("lessons/challenge-crash.json").contains(r#""kill S2""#);
         let has_notes = read("lessons/notes.html").contains("Wait for hands");
-        assert_eq!([has_solution, has_notes], expected, "{flags:?}");
+        let has_hint = read("lessons/challenges.html").contains("Press it.");
+        assert_eq!([has_solution, has_notes, has_hint], expected, "{flags:?}");
     }
     let contents: serde_json::Value = serde_json::from_str(&read("lessons/index.json")).unwrap();
     let titles: Vec<_> =

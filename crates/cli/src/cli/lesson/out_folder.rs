@@ -29,6 +29,24 @@ pub struct OutFolder<'a> {
 }
 
 impl OutFolder<'_> {
+    /// Checks that the build neither lands among the texts in `source`, nor publishes those texts with a site.
+    pub fn check_apart_from(&self, source: &Path) -> Result<(), String> {
+        let (Ok(out), Ok(texts)) = (resolve(self.path), source.canonicalize()) else { return Ok(()) };
+        let name = escaped(&self.path.display().to_string());
+        let source = escaped(&source.display().to_string());
+        if out.starts_with(&texts) {
+            Err(format!(
+                "{source} has the texts, which must stay apart from a build: choose a folder outside it"
+            ))
+        } else if self.is_site && texts.starts_with(&out) {
+            Err(format!(
+                "{name} has the texts, which would be published with the site: choose another folder"
+            ))
+        } else {
+            Ok(())
+        }
+    }
+
     /// Writes the files in place of an earlier build. `texts` are the paths within `source` from which they were made.
     pub fn write<'a>(
         &self,
@@ -41,6 +59,13 @@ impl OutFolder<'_> {
             let name = escaped(&rendered.display().to_string());
             return Err(format!(
                 "{name} has the texts, which the build would replace: choose another folder"
+            ));
+        }
+        let is_in_site = resolve(self.path).is_ok_and(|path| path.ancestors().any(has_site));
+        if is_in_site && !self.is_site {
+            let name = escaped(&self.path.display().to_string());
+            return Err(format!(
+                "{name} is part of a site, which would publish these pages: choose another folder, or add --site"
             ));
         }
         let mut guard = Guard::new(texts.map(|path| source.join(path)), self.is_forced);
@@ -67,8 +92,16 @@ impl OutFolder<'_> {
     }
 }
 
-/// What the manifests say about the builds in a folder. It may have plain pages, a site, or both, because authors try one
-/// and then the other. A manifest lists neither the manual nor the app.
+/// Returns whether `lesson build --site` has written a site into this folder.
+fn has_site(folder: &Path) -> bool {
+    let index = folder.join(SITE_LESSONS).join("index.json");
+    index.is_file()
+        && file::read_bytes(&index, MAX_FILE_BYTES)
+            .is_ok_and(|it| it.starts_with(OWN_COURSE_START.as_bytes()))
+}
+
+/// What the manifests say about the builds in a folder. It may have plain pages, a site, or from an earlier release
+/// both. A manifest lists neither the manual nor the app.
 struct EarlierBuilds {
     /// The checksum of each file that is known to be built, by its path in the folder. Empty if nothing was built there.
     checksums: BTreeMap<String, u32>,
@@ -175,13 +208,17 @@ mod tests {
     }
 
     #[test]
-    fn plain_pages_and_a_site_replace_each_other() {
+    fn a_site_replaces_plain_pages_but_never_gets_any() {
         let out = tempfile::tempdir().unwrap();
-        for (release, is_site) in [false, true, true, false, false, true].into_iter().enumerate() {
+        for (release, is_site) in [false, false, true, true].into_iter().enumerate() {
             assert_eq!(build(out.path(), is_site, &release.to_string()), Ok(()), "{release}");
             assert_eq!(out.path().join("notes.html").exists(), !is_site);
         }
-        assert_eq!(fs::read_to_string(out.path().join("app.js")).unwrap(), "5");
+        for within in ["", "lessons", "print/today"] {
+            assert!(build(&out.path().join(within), false, "4").unwrap_err().contains("is part of a site"));
+        }
+        assert!(!out.path().join("notes.html").exists());
+        assert_eq!(fs::read_to_string(out.path().join("app.js")).unwrap(), "3");
     }
 
     #[test]
