@@ -64,4 +64,5 @@ pub(crate) mod tool;
 mod transcript_tests;
 pub mod transport;
 pub(crate) mod typed_text;
+mod value_field;
 pub mod why;

@@ -12,6 +12,7 @@ use crate::ui::state::model::branches::{Branch, BranchAction, Branches};
 use crate::ui::state::model::compare_runs::CompareAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::value_field::{FieldKind, ValueField};
 use crate::words::language::phrase;
 use crate::words::rule_order::{self, TAUGHT_RULES};
 
@@ -48,7 +49,7 @@ fn branch_row(depth: usize, branch: &Branch, branches: &Branches, send: &Callbac
     let name = &branch.name;
     html! {
         <li key={id} class={format!("depth-{}", depth.min(5))}>
-            <input type="text" value={name.clone()} aria-label={phrase!("branches.name", name = name.as_str()).to_string()} onchange={rename} maxlength="60" autocomplete="off" />
+            <ValueField kind={FieldKind::Name} value={name.clone()} label={phrase!("branches.name", name = name.as_str()).to_string()} onchange={rename} />
             <small>{ left }</small>
             <ActionButton class="btn" is_enabled={!is_open} label={phrase!("branches.open.named", name = name.as_str()).to_string()} msg={Action::from(BranchAction::Open(id))} send={send.clone()}>{ if is_open { phrase!("branches.open_now").text() } else { phrase!("branches.open").text() } }</ActionButton>
             <ActionButton class="btn" is_enabled={!is_open} label={phrase!("branches.compare.named", name = name.as_str()).to_string()} msg={Action::from(CompareAction::Branch(id))} send={send.clone()}>{ phrase!("branches.compare").text() }</ActionButton>

@@ -9,6 +9,7 @@ use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::plan::Plan;
 use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::value_field::{FieldKind, ValueField};
 use crate::words::language::phrase;
 
 const CLIENT_COUNTS: [u16; 5] = [0, 1, 2, 3, 5];
@@ -65,6 +66,6 @@ fn number_field(label: &'static str, now: u64, limit: u64, on_change: Callback<u
         }
     });
     html! {
-        <label class="number">{ label }<input type="number" min="1" max={limit.to_string()} step="1" value={now.to_string()} onchange={typed} /></label>
+        <label class="number">{ label }<ValueField kind={FieldKind::Count(limit)} value={now.to_string()} onchange={typed} /></label>
     }
 }

@@ -16,6 +16,7 @@ use crate::ui::state::model::runs::{RunsAction, SavedRunInfo, SavedRuns, show_na
 use crate::ui::state::model::storage::DeletedRun;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::button;
+use crate::ui::view::value_field::{FieldKind, ValueField};
 use crate::words::language::{Phrase, phrase};
 
 /// Renders the list of runs. It marks those that the storage has refused, and those that the lecture has.
@@ -41,7 +42,7 @@ pub(super) fn draw(page: &Page, send: &Callback<Msg>) -> Html {
         <div class="runs">
             if let Some(run) = page.run() {
                 <label for="run-name">{ phrase!("runs.current_run").text() }</label>
-                <input id="run-name" type="text" value={run.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
+                <ValueField id="run-name" kind={FieldKind::Name} value={run.name.clone()} onchange={rename} />
                 <p role="status">{ save_status(run, page) }</p>
             }
             <ul>{ for rows }</ul>

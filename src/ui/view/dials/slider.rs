@@ -12,6 +12,7 @@ use crate::ui::state::model::action::Command;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::use_policy;
 use crate::ui::view::dials::{help_text, name_setting};
+use crate::ui::view::value_field::{FieldKind, ValueField};
 use crate::words::language::phrase;
 use crate::words::span;
 
@@ -231,8 +232,8 @@ impl EndControls<'_> {
         });
         html! {
             <>
-                <input type="number" min="0" step="any" value={format_in_unit(parts, unit)} aria-label={phrase!("dials.in_unit", label = label, sign = sign).to_string()}
-                    disabled={self.is_disabled} onchange={typed} />
+                <ValueField kind={FieldKind::Amount} value={format_in_unit(parts, unit)} label={phrase!("dials.in_unit", label = label, sign = sign).to_string()}
+                    is_disabled={self.is_disabled} onchange={typed} />
                 <span aria-hidden="true">{ sign }</span>
             </>
         }
