@@ -56,12 +56,11 @@ use crate::ui::state::model::screen::{Preferences, TextSize, Theme};
 use crate::ui::state::model::services::Services;
 use crate::ui::state::model::tickets;
 use crate::ui::state::model::visitor::Visitor;
-use crate::ui::state::run::autosave::needs_saving;
-use crate::ui::state::run::storage::{list_runs, load_last_open, load_progress};
+use crate::ui::state::run::storage::{list_runs, load_last_open, load_progress, student};
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::outgoing::Outgoing;
-use crate::ui::state::shell::storage::{run_effect, run_requests, save_by_copy};
+use crate::ui::state::shell::storage::{has_open_work, run_effect, run_requests, save_by_copy};
 use crate::ui::state::shell::typing::WordTracker;
 use crate::ui::state::tools::find::highlight::ATTRIBUTES;
 use crate::words::language::current::has_paper_words;
@@ -109,6 +108,7 @@ pub fn startup_input() -> StartupInput {
         reduced_motion: matches_media(REDUCED_MOTION_QUERY),
         runs: list_runs(&Local),
         progress: load_progress(&Local),
+        student: student::load_current(&Local),
         returns: here.is_some(),
         left_open: if embedded { None } else { here.or_else(|| load_last_open(&Local)) },
         panes,
@@ -292,7 +292,7 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
 /// Saves the open run and what the tab keeps over a reload, because the page closes or is hidden.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn save_before_closing(model: &Model, send: &Callback<Msg>) {
-    if !needs_saving(&model.page()) {
+    if !has_open_work(&model.page()) {
         return presentation::save_tab_memory(&model.page());
     }
     let (saved, replies) = save_by_copy(&Local, model);

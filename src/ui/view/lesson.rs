@@ -18,6 +18,7 @@ pub(crate) mod readings;
 pub(crate) mod results;
 pub mod review;
 mod slide;
+mod students;
 pub(crate) mod task;
 #[cfg(test)]
 mod tests;
@@ -255,13 +256,14 @@ fn reveal_feedback() -> Option<()> {
 }
 
 /// Moves the focus to a new step's heading, so that screen readers and the Tab key start there. Returns `None`, and
-/// leaves the focus alone, if it is outside the panel and the header.
+/// leaves the focus alone, if it is in a text field, or outside the panel and the header.
 pub(super) fn focus_heading(selector: &str) -> Option<()> {
     let document = web_sys::window()?.document().filter(|document| document.has_focus() == Ok(true))?;
     // The body has the focus if the focused element went away with the previous step.
     document
         .active_element()
-        .filter(|focused| focused.matches("body, .top *, .time *, .guide *") == Ok(true))?;
+        .filter(|focused| focused.matches("body, .top *, .time *, .guide *") == Ok(true))
+        .filter(|focused| focused.matches("textarea,input[type=text]") == Ok(false))?;
     document.query_selector(selector).ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()?;
     // Focusing may have scrolled past the lesson's introduction.
     document.query_selector(".guide-text").ok()??.set_scroll_top(0);

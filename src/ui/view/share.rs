@@ -84,6 +84,7 @@ fn Share(props: &Props) -> Html {
         <div class="share">
             <p>{ description(sharing) }{ " " }{ modified_tag() }</p>
             { branch_choice(sharing, send) }
+            { private_choices(sharing, send) }
             <input id="share-address" type="text" aria-label={phrase!("share.link").text()} readonly=true value={address} />
             if long {
                 <p>{ phrase!("share.too_long", n = MAX_LINK_LENGTH / 1_000).to_string() }</p>
@@ -157,6 +158,12 @@ fn branch_choice(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let choice =
         (LinkOption::Branches, phrase!("share.with_branches").text(), !sharing.leaves_branches_out());
     html! { <div>{ switch(choice, send) }</div> }
+}
+
+/// Renders the checkboxes that add what students don't get by default.
+fn private_choices(sharing: &Sharing, send: &Callback<Msg>) -> Html {
+    let choices = sharing.list_private_choices();
+    html! { if !choices.is_empty() { <fieldset>{ for choices.into_iter().map(|choice| switch(choice, send)) }</fieldset> } }
 }
 
 /// Renders the digest, with which users can check that two machines show the same state.

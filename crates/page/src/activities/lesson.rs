@@ -7,6 +7,7 @@
 //! own; the step waits for their return.
 
 pub mod answers;
+pub mod attempt;
 pub mod bookmark;
 pub mod consequence;
 pub mod controls;

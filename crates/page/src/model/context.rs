@@ -1,9 +1,11 @@
 //! What a handler gets besides its own activity.
 
+use std::rc::Rc;
+
 use crate::base::direction::Direction;
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId, Role};
-use crate::model::course::Achievement;
+use crate::model::course::{Achievement, AttemptKey};
 use crate::model::lecture::Lecture;
 use crate::model::msg::Effect;
 use crate::model::page::{ActivityRef, Page, RunPage};
@@ -59,6 +61,10 @@ pub enum Request {
     FetchIndex,
     /// Adds to the visitor's progress.
     Record(Achievement),
+    /// Keeps the saved run of an attempt at a task, or with `None` forgets it.
+    KeepAttempt(AttemptKey, Option<Rc<str>>),
+    /// Puts the kept attempt into the task that has just loaded.
+    ResumeAttempt,
 }
 
 impl Context<'_> {

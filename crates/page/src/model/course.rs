@@ -5,8 +5,10 @@ use crate::lesson::data::{Lesson, Part, Sheet};
 use crate::lesson::marks::{Choices, Judgement, Marks, Roster};
 use crate::lesson::pasted::{Class, Source};
 use crate::model::lesson::data::{self, Definitions, Index};
+use crate::model::lesson::link::Link;
+use crate::model::lesson::place::SolutionState;
 use crate::model::lesson::progress::{Practice, Progress, StepOutcome};
-use crate::model::lesson::student::Student;
+use crate::model::lesson::student::{OtherStudent, Student, StudentId, find_name};
 use crate::model::lesson::{LessonState, LoadState};
 use crate::model::practice::PracticeAction;
 use std::collections::BTreeMap;
@@ -24,6 +26,11 @@ pub struct Course {
     pub progress: Progress,
     /// `None` until a homework's page has been shown.
     pub student: Option<Rc<Student>>,
+    /// The student whose progress and identities these are.
+    pub student_id: StudentId,
+    pub other_students: Vec<OtherStudent>,
+    /// The saved run of each attempt that was left in this tab.
+    pub attempts: BTreeMap<AttemptKey, Rc<str>>,
     pub review_state: ReviewState,
     /// Every edition of every challenge, to judge result codes by.
     pub editions: LoadState<Vec<Sheet>>,
@@ -38,6 +45,9 @@ pub struct Course {
     /// The cases of *Be a server*.
     pub bank: LoadState<Bank>,
 }
+
+/// The student who made an attempt, whether its task is from a lesson that isn't ours, and the task's address.
+pub type AttemptKey = (StudentId, bool, String);
 
 /// Something that counts towards the learner's progress.
 #[derive(Clone, Debug)]
@@ -169,6 +179,29 @@ impl Course {
         }
         missed.sort_by(|a, b| (&a.lesson.id, a.step).cmp(&(&b.lesson.id, b.step)));
         missed
+    }
+
+    /// Returns the key of an attempt at the open task. A challenge has the same key alone and in its lesson.
+    pub(crate) fn attempt_key(&self, open: &LessonState) -> AttemptKey {
+        let challenge = open.sheet.as_ref().map(|sheet| Link::challenge(&sheet.challenge.id));
+        (self.student_id, self.course_progress.is_some(), challenge.as_ref().unwrap_or(&open.link).fragment())
+    }
+
+    pub(crate) fn find_attempt(&self, open: &LessonState) -> Option<&Rc<str>> {
+        self.attempts.get(&self.attempt_key(open))
+    }
+
+    /// Returns whether the open task has a kept attempt, and shows its solution or its beginning instead.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn offers_attempt(&self, open: &LessonState) -> bool {
+        let shows_other = open.at.solution == SolutionState::Played || open.at.actions == 0;
+        open.is_staged() && shows_other && self.find_attempt(open).is_some()
+    }
+
+    /// Returns whether the student has a name or any progress, which the next student shouldn't inherit.
+    pub fn has_work(&self) -> bool {
+        let has_name = self.student.as_ref().is_some_and(|student| find_name(&student.identities).is_some());
+        has_name || !self.course_progress.as_ref().unwrap_or(&self.progress).is_empty()
     }
 
     /// Closes the table of result codes, and keeps what was pasted.

@@ -19,6 +19,7 @@ use crate::lesson::view::View;
 use crate::model::lesson::link::{Homework, Link};
 use crate::model::lesson::place::{AnswerState, StepState};
 use crate::model::lesson::progress::Progress;
+use crate::model::lesson::student::StudentId;
 use crate::model::puzzles::Puzzles;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
@@ -55,6 +56,8 @@ pub enum HandInAction {
     /// Answers what the teacher wants to know.
     SetIdentity(String),
     Save,
+    /// Goes on as another student of this browser, or with `None` as a new one.
+    SwitchStudent(Option<StudentId>),
 }
 
 /// An action in the list of marks.
@@ -267,6 +270,8 @@ pub enum LessonAction {
     Solution,
     /// Restarts the step.
     Again,
+    /// Returns to the learner's attempt at the task, which its solution or its beginning has replaced.
+    ResumeAttempt,
     /// Makes the step's run the learner's own.
     TakeOver,
     /// Returns from the learner's own run to the step.

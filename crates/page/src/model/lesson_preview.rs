@@ -15,8 +15,10 @@ pub struct LessonPreview {
     pub files: BTreeMap<String, String>,
     /// The source files, by path.
     pub texts: BTreeMap<String, String>,
-    /// The fragment that holds a lesson that was handed out; `None` for an author's folder.
+    /// The fragment that holds a lesson that was handed out, without its speaker's notes; `None` for an author's folder.
     pub received_link: Option<String>,
+    /// That fragment with the notes, which a reload opens.
+    pub whole_link: String,
 }
 
 impl LessonPreview {

@@ -1,5 +1,6 @@
 //! The state and messages of the Share dialog.
 
+use crate::lesson::hand_out::Included;
 use crate::recording::link::locks::Lock;
 use crate::recording::link::{MAX_LINK_LENGTH, Options};
 use crate::recording::{Digest, Moment};
@@ -33,6 +34,9 @@ pub struct Sharing {
     pub wants_branches: Option<bool>,
     /// The number of waiting commands that the link holds.
     pub waiting_commands: usize,
+    /// What a lesson of one's own has that isn't meant for students, and what of that the link is to hold.
+    pub private: Included,
+    pub included: Included,
 }
 
 /// A user action in the Share dialog.
@@ -77,6 +81,12 @@ pub enum LinkOption {
     Bare,
     /// With the run's other branches.
     Branches,
+    /// With a lesson's speaker's notes.
+    Notes,
+    /// With the hints of its challenges.
+    Hints,
+    /// With the solutions of its challenges.
+    Solutions,
 }
 
 impl Sharing {
@@ -116,6 +126,20 @@ impl Sharing {
         ]
     }
 
+    /// Returns each option that adds something private to a lesson's link, with its label and whether it is on.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn list_private_choices(&self) -> Vec<(LinkOption, &'static str, bool)> {
+        let Sharing { private, included, .. } = self;
+        let choices = [
+            private.notes.then(|| (LinkOption::Notes, phrase!("share.with_notes").text(), included.notes)),
+            private.hints.then(|| (LinkOption::Hints, phrase!("share.with_hints").text(), included.hints)),
+            private
+                .solutions
+                .then(|| (LinkOption::Solutions, phrase!("share.with_solutions").text(), included.solutions)),
+        ];
+        choices.into_iter().flatten().collect()
+    }
+
     pub fn switch(&mut self, choice: LinkOption) {
         let on = match choice {
             LinkOption::Here => &mut self.here,
@@ -123,6 +147,9 @@ impl Sharing {
             LinkOption::Embed => &mut self.options.embedded,
             LinkOption::Present => &mut self.options.presenting,
             LinkOption::Bare => &mut self.options.without_console,
+            LinkOption::Notes => &mut self.included.notes,
+            LinkOption::Hints => &mut self.included.hints,
+            LinkOption::Solutions => &mut self.included.solutions,
             LinkOption::Branches => {
                 let is_on = !self.leaves_branches_out();
                 self.wants_branches.insert(is_on)

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::model::lecture::item::{Item, LectureEdit};
 use crate::model::lecture::{Cursor, NamedRun};
+use crate::model::lesson::student::{OtherStudent, StudentId, StudentWork};
 use crate::model::runs::{SavedRunInfo, TextHash};
 use crate::stored::tab::PlaceId;
 
@@ -30,8 +31,8 @@ pub struct Pending {
     pub has_refused_edits: bool,
     /// The item from which the latest lecture is resumed; `None` if no lecture was given.
     pub lecture_place: Option<Cursor>,
-    /// The progress that the storage has refused; `None` if it is saved.
-    pub progress: Option<String>,
+    /// The progress that the storage has refused, by student.
+    pub progress: BTreeMap<StudentId, String>,
     /// Whether `progress` has a result code that the storage lacks.
     pub has_code: bool,
 }
@@ -86,6 +87,8 @@ pub enum Request {
     SaveLecturePlace(Cursor),
     SaveBackup,
     MergeBackup(Backup),
+    /// Makes this student, or with `None` a new one, the student of all tabs.
+    SwitchStudent(Option<StudentId>),
 }
 
 /// Everything that a visitor has made.
@@ -94,15 +97,28 @@ pub struct Backup {
     pub runs: Vec<NamedRun>,
     /// The lines of the stored lecture.
     pub playlist: Vec<String>,
-    /// The text of a progress file.
+    /// The text of a progress file. It has no progress if there are `students`.
     pub progress: String,
+    /// The students of a shared browser, beginning with the current one; empty if the browser has only one.
+    pub students: Vec<StudentWork>,
+}
+
+/// The students in the storage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Students {
+    pub current: StudentId,
+    /// The text of the current student's progress file.
+    pub progress: String,
+    pub others: Vec<OtherStudent>,
 }
 
 /// A report from the storage, or an action on all that it holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StorageReport {
     /// What the storage holds, together with this tab's unsaved work.
-    Listed { runs: Vec<SavedRunInfo>, lecture: Vec<Item>, progress: String, is_available: bool },
+    Listed { runs: Vec<SavedRunInfo>, lecture: Vec<Item>, students: Box<Students>, is_available: bool },
+    /// The storage has refused to switch to another student.
+    StudentRefused,
     /// The open run was saved under this new name, because another tab has changed the original.
     Moved(String),
     /// The runs of a received lecture are stored under these names.

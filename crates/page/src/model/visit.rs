@@ -196,6 +196,15 @@ impl Visit {
         }
     }
 
+    /// Makes the lessons that were left, or are still loading, begin their step again for another student.
+    pub(crate) fn forget_steps(&mut self) {
+        self.unload_lessons();
+        let left = self.left.iter_mut().map(|left| &mut left.bookmark);
+        for bookmark in left.chain(&mut self.here.pending).filter(|bookmark| bookmark.kind == Kind::Course) {
+            Rc::make_mut(bookmark).forget_step();
+        }
+    }
+
     pub fn find(&self, id: PlaceId) -> Option<&Snapshot> {
         self.left.iter().find(|left| left.bookmark.id == id)
     }

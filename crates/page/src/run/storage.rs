@@ -7,6 +7,8 @@
 //! | `lecture-place` | Where the latest lecture was left: the minutes of its plan, or an empty line, and then an [`Item`] |
 //! | `progress` | The text of a progress file |
 //! | `identity.LABEL`, `browser-mark` | What a [student](crate::model::lesson::student) puts into their hand-ins |
+//! | `student.N.progress`, `student.N.identity.LABEL` | The same for each further student who shares the browser |
+//! | `student` | The number of the current student. The first has 0 |
 //! | `open` | The name of the own run that was saved last, with which a new tab starts |
 //!
 //! These rules keep a tab from destroying anything:
@@ -25,6 +27,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::lecture::item::{Item, LectureEdit};
 use crate::model::lecture::{Cursor, NamedRun};
 use crate::model::lesson::progress::Progress;
+use crate::model::lesson::student::StudentId;
 use crate::model::runs::{SavedRunInfo, TextHash, free_name, hash_text};
 use crate::model::storage::{Backup, Pending, UnsavedRun};
 use crate::recording::saved::{self, find_open_branch};
@@ -33,7 +36,6 @@ use crate::run::saved_run::{self, hash_content};
 const RUN_PREFIX: &str = "run.";
 const LECTURE_KEY: &str = "playlist";
 const LECTURE_PLACE_KEY: &str = "lecture-place";
-const PROGRESS_KEY: &str = "progress";
 const OPEN_RUN_KEY: &str = "open";
 
 /// A key-value storage, such as the browser's local storage.
@@ -92,9 +94,13 @@ pub fn load_latest(
     unsaved.get(name).map(|run| run.text.clone()).or_else(|| load_run(storage, name))
 }
 
-/// Returns the stored progress; empty if there is none.
+/// Returns the current student's stored progress; empty if there is none.
 pub fn load_progress(storage: &dyn Storage) -> String {
-    storage.get(PROGRESS_KEY).unwrap_or_default()
+    load_progress_of(storage, student::load_current(storage))
+}
+
+fn load_progress_of(storage: &dyn Storage, student: StudentId) -> String {
+    storage.get(&student::progress_key(student)).unwrap_or_default()
 }
 
 fn run_key(name: &str) -> String {
@@ -303,34 +309,45 @@ impl SavedWork<'_> {
         }
     }
 
-    pub fn load_progress(&self) -> Progress {
-        let mut progress = Progress::read(&load_progress(self.storage));
-        if let Some(unsaved) = &self.pending.progress {
+    fn load_progress(&self, student: StudentId) -> Progress {
+        let mut progress = Progress::read(&load_progress_of(self.storage, student));
+        if let Some(unsaved) = self.pending.progress.get(&student) {
             progress.merge_later(unsaved);
         }
         progress
     }
 
     /// Merges a tab's progress into the stored one. Saved runs are never deleted to make room for it.
-    pub(crate) fn save_progress(&mut self, text: &str) {
-        let stored = Progress::read(&load_progress(self.storage));
-        let mut all = self.load_progress();
+    pub(crate) fn save_progress(&mut self, student: StudentId, text: &str) {
+        let stored = Progress::read(&load_progress_of(self.storage, student));
+        let mut all = self.load_progress(student);
         all.merge_later(text);
         let text = all.write();
-        let is_saved = all == stored || self.storage.set(PROGRESS_KEY, &text);
+        let is_saved = all == stored || self.storage.set(&student::progress_key(student), &text);
         let has_new_code = !all.has_same_codes(&stored);
         if has_new_code {
             self.storage.ask_to_persist();
         }
         let pending = &mut self.pending;
-        pending.has_code = has_new_code && !is_saved;
-        pending.progress = (!is_saved).then_some(text);
+        pending.progress.remove(&student);
+        pending.has_code = has_new_code && !is_saved || pending.has_code && !pending.progress.is_empty();
+        if !is_saved {
+            pending.progress.insert(student, text);
+        }
+    }
+
+    /// Adds what a progress file has and the student lacks.
+    fn merge_progress(&mut self, student: StudentId, text: &str) {
+        let mut progress = self.load_progress(student);
+        if progress.take(text).is_ok() {
+            self.save_progress(student, &progress.write());
+        }
     }
 
     /// Tries again to store what is pending. Returns the old and the new name of each run that had to give up its name.
     pub fn retry(&mut self) -> Vec<(String, String)> {
         let progress = self.pending.progress.clone();
-        progress.iter().for_each(|text| self.save_progress(text));
+        progress.iter().for_each(|(student, text)| self.save_progress(*student, text));
         let mut moved = Vec::new();
         let names: Vec<String> = self.pending.runs.keys().cloned().collect();
         for old in names {
@@ -353,20 +370,22 @@ impl SavedWork<'_> {
         items.retain(|item| item.run_name().is_none_or(|name| runs.contains_key(name)));
         let playlist = items.into_iter().map(String::from).collect();
         let runs = runs.into_iter().map(|(name, text)| NamedRun { name, text }).collect();
-        Backup { runs, playlist, progress: self.load_progress().write() }
+        let students = self.back_up_students();
+        let only = students.is_empty().then(|| self.load_progress(student::load_current(self.storage)));
+        Backup { runs, playlist, progress: only.unwrap_or_default().write(), students }
     }
 
     /// Adds what a backup has and the storage lacks, and returns the number of new runs. If those don't fit, changes
-    /// nothing and returns `None`.
+    /// nothing and returns `None`. Also returns `None` if a student doesn't fit.
     pub(crate) fn merge_backup(&mut self, backup: &Backup) -> Option<usize> {
         let (names, added) = self.add_runs(&backup.runs)?;
         let new_names: BTreeMap<_, _> = backup.runs.iter().map(|run| &run.name).zip(&names).collect();
         let mut items: Vec<Item> = backup.playlist.iter().cloned().map(Item::from).collect();
         items.iter_mut().for_each(|item| item.rename_run(&new_names));
         self.edit_lecture(LectureEdit::Include(items));
-        let mut progress = self.load_progress();
-        if progress.take(&backup.progress).is_ok() {
-            self.save_progress(&progress.write());
+        self.merge_progress(student::load_current(self.storage), &backup.progress);
+        if !backup.students.is_empty() {
+            self.merge_students(&backup.students)?;
         }
         Some(added)
     }

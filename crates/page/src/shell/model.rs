@@ -3,6 +3,7 @@
 use crate::model::activity::Activity;
 use crate::model::context::Request;
 
+use crate::model::lesson::student::StudentId;
 use crate::model::msg::Effect;
 use crate::model::page::Page;
 use crate::model::panes::Panes;
@@ -59,6 +60,8 @@ pub struct StartupInput {
     pub runs: Vec<SavedRunInfo>,
     /// The serialized lesson progress.
     pub progress: String,
+    /// The student whose progress that is.
+    pub student: StudentId,
     /// The URL's fragment.
     pub fragment: String,
     /// Whether the URL asks for the embedded layout.

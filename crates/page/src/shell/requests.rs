@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::activities::lesson::attempt;
 use crate::activities::live::orders;
 use crate::model::activity::{Activity, Role};
 use crate::model::context::{Context, Request};
@@ -97,6 +98,14 @@ fn carry_out_one(model: &mut Model, request: Request) {
         Request::ForgetRedo => model.visit.forget_redo(),
         Request::Fetch(file) => loading::fetch(model, &file),
         Request::FetchIndex => opening::request_index(model),
+        Request::KeepAttempt(key, run) => {
+            let attempts = &mut Rc::make_mut(&mut model.visitor.course).attempts;
+            match run {
+                Some(run) => attempts.insert(key, run),
+                None => attempts.remove(&key),
+            };
+        }
+        Request::ResumeAttempt => model.with_run(attempt::resume),
         Request::Record(achievement) => {
             Rc::make_mut(&mut model.visitor.course).record(achievement);
             progress_file::save(&mut model.effects, &model.visitor.course);

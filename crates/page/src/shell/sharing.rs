@@ -116,7 +116,9 @@ fn update_link(model: &mut Model) {
         model.activity().run().map_or(0, |run| run.branches.all.len().saturating_sub(1));
     let page = model.page();
     let mut sharing = page.screen.sharing.clone();
-    let own = preview::link_to_share(&page).filter(|_| sharing.of_lesson);
+    let own = preview::link_to_share(&page, sharing.included).filter(|_| sharing.of_lesson);
+    sharing.private = own.as_ref().map(|(_, private)| *private).unwrap_or_default();
+    let own = own.map(|(link, _)| link);
     let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link.fragment()));
     let lesson = page.puzzles().map(|puzzles| puzzles.fragment()).or(lesson);
     let lesson = page.practice().map(|round| round.fragment_to_share()).or(lesson);

@@ -80,7 +80,7 @@ impl Model {
     fn blank(first_place: PlaceId, input: &StartupInput) -> Model {
         let visitor = Visitor {
             preferences: input.preferences,
-            course: Rc::new(Course::new(&input.progress)),
+            course: Rc::new(Course { student_id: input.student, ..Course::new(&input.progress) }),
             saved_runs: SavedRuns { all: input.runs.clone() },
             input_history: InputHistory { lines: input.history.clone() },
             wants_paper_words: input.wants_paper_words,

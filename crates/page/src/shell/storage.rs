@@ -3,10 +3,12 @@
 use std::mem::take;
 use std::rc::Rc;
 
+use crate::activities::lesson::attempt;
 use crate::model::lecture::NamedRun;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::lesson::progress::Progress;
 use crate::model::msg::{Effect, Msg};
+use crate::model::page::Page;
 use crate::model::reply::{Reply, Ticket};
 use crate::model::runs::{TextHash, is_numbered};
 use crate::model::storage::{Request, StorageReport};
@@ -20,20 +22,21 @@ use crate::words::language::phrase;
 /// Runs a side effect. One that doesn't concern the storage does nothing.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> Vec<Msg> {
+    let student_id = model.visitor.course.student_id;
     let mut access = Access::new(storage, model);
     match effect {
         Effect::FetchRun(name) => {
             return vec![Msg::Reply(tickets::issue(&access.model.page(), effect), access.fetch_run(name))];
         }
-        Effect::Learn(LessonEffect::SaveProgress(text)) => access.work().save_progress(text),
+        Effect::Learn(LessonEffect::SaveProgress(saved)) => access.work().save_progress(saved.0, &saved.1),
         Effect::Learn(LessonEffect::LoadStudent(fallback)) => {
             return vec![Msg::Reply(
                 Ticket::Page,
-                Reply::Student(Box::new(student::load(storage, fallback))),
+                Reply::Student(Box::new(student::load(storage, student_id, fallback))),
             )];
         }
         Effect::Learn(LessonEffect::SaveIdentity(answer)) => {
-            student::save_identity(storage, &answer.0, &answer.1);
+            student::save_identity(storage, student_id, &answer.0, &answer.1);
             return Vec::new();
         }
         // An embed neither restores nor saves the visitor's runs.
@@ -52,11 +55,25 @@ pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> 
     access.finish()
 }
 
-/// Saves the open run as the page closes, when the model can only be read. Returns a copy of the model that knows of that
+/// Returns whether the page needs [`save_by_copy`] before it closes.
+pub fn has_open_work(page: &Page) -> bool {
+    autosave::needs_saving(page) || page.lesson().is_some_and(|lesson| attempt::is_open(lesson))
+}
+
+/// Saves the open run or attempt as the page closes, when the model can only be read. Returns a copy of the model that knows of that
 /// save, and the messages that let the model catch up if the page stays after all.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn save_by_copy(storage: &dyn Storage, model: &Model) -> (Model, Vec<Msg>) {
     let mut copy = model.clone();
+    if copy.page().lesson().is_some_and(|lesson| attempt::is_open(lesson)) {
+        copy.effects.clear();
+        copy.with_run(attempt::keep_open);
+        // If the page stays, the model reaches the goal by itself.
+        for effect in take(&mut copy.effects) {
+            run_effect(storage, &mut copy, &effect);
+        }
+        return (copy, Vec::new());
+    }
     let mut replies = run_effect(storage, &mut copy, &Effect::SaveRun);
     let report = StorageReport::SavedByCopy {
         pending: Box::new(copy.services.pending.clone()),
@@ -91,13 +108,19 @@ pub fn run_requests(storage: &dyn Storage, model: &mut Model) -> Vec<Msg> {
             Request::SaveLecturePlace(_) if access.model.surface.is_embedded => {}
             Request::SaveLecturePlace(place) => access.work().save_lecture_place(place),
             Request::SaveBackup => access.save_backup(),
+            Request::SwitchStudent(student) => {
+                if !access.work().switch_student(student) {
+                    access.report(StorageReport::StudentRefused);
+                }
+            }
             Request::MergeBackup(backup) => {
                 let added = access.work().merge_backup(&backup);
                 access.report(StorageReport::BackupMerged {
                     added,
                     has_runs: !backup.runs.is_empty(),
                     has_lecture: !backup.playlist.is_empty(),
-                    has_progress: !Progress::read(&backup.progress).is_empty(),
+                    has_progress: !(Progress::read(&backup.progress).is_empty()
+                        && backup.students.is_empty()),
                 });
             }
         }
@@ -244,7 +267,7 @@ impl<'a> Access<'a> {
         let listed = StorageReport::Listed {
             runs: describe_runs(&runs),
             lecture,
-            progress: self.work().load_progress().write(),
+            students: Box::new(self.work().list_students()),
             is_available: self.storage.is_available(),
         };
         // An embed stores no runs, so its places need the texts that it has closed.

@@ -150,6 +150,15 @@ impl Bookmark {
         }
     }
 
+    /// Removes what a student has done in a lesson's step, because another student has taken over.
+    pub(crate) fn forget_step(&mut self) {
+        if self.kind == Kind::Course {
+            self.step = None;
+            self.run = None;
+            self.is_saved = false;
+        }
+    }
+
     /// Returns whether the bookmark has or names a run.
     pub fn has_run(&self) -> bool {
         self.is_saved || self.run.is_some()

@@ -25,6 +25,12 @@ pub struct StoredVisit {
     /// The runs that the storage has refused, each with its name.
     #[serde(default)]
     pub unsaved: Vec<(String, StoredUnsavedRun)>,
+    /// The student whose work the places show.
+    #[serde(default)]
+    pub student: u32,
+    /// The attempts at tasks: the student, whether the lesson isn't ours, the task's address, and the saved run.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub attempts: Vec<(u32, bool, String, String)>,
 }
 
 #[derive(Serialize, Deserialize)]

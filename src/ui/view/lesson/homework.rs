@@ -15,7 +15,7 @@ use crate::ui::state::model::lesson::link::{Homework, MAX_LABEL_CHARS};
 use crate::ui::state::run::assignment::append_locks;
 use crate::ui::state::shell::sharing::describe_copy;
 use crate::ui::view::button;
-use crate::ui::view::lesson::Props;
+use crate::ui::view::lesson::{Props, students};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -92,11 +92,26 @@ fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
     use_effect_with((), move |()| report.emit(Input::HomeworkShown(draw_random_number()).into()));
     let homework = &lesson_state.homework;
     let solved = count_solved(homework, course);
-    let is_open = lesson_state.link.to_challenge().is_some_and(|id| course.progress.solution(id).is_some());
+    let is_solved = lesson_state.link.to_challenge().is_some_and(|id| course.progress.solution(id).is_some());
+    // Folding it again would hide the field from the student who has just taken over.
+    let was_solved = use_mut_ref(|| false);
+    *was_solved.borrow_mut() |= is_solved;
+    let is_open = *was_solved.borrow();
+    let field = use_node_ref();
+    let name_field = field.clone();
+    let latest_student = use_mut_ref(|| course.student_id);
+    use_effect_with(course.student_id, move |id| {
+        let is_new_student = latest_student.replace(*id) != *id;
+        if let Some(field) = name_field.cast::<HtmlInputElement>().filter(|_| is_new_student) {
+            // This cannot fail, because the element is focusable.
+            let _ = field.focus();
+        }
+    });
     let label = if homework.label.is_empty() { phrase!("homework.name").text() } else { &homework.label };
     let oninput = send.reform(|event: InputEvent| {
         HandInAction::SetIdentity(event.target_unchecked_into::<HtmlInputElement>().value()).into()
     });
+    let identity = get_identity(homework, course);
     let hand_in = make_hand_in(homework, course);
     let node = use_node_ref();
     let details = node.clone();
@@ -118,11 +133,15 @@ fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
     };
     html! {
         <details class="hand-in" ref={node} open={is_open}>
-            <summary>{ phrase!("homework.hand_in", n = solved, all = homework.challenges.len()).to_string() }</summary>
+            <summary>
+                { phrase!("homework.hand_in", n = solved, all = homework.challenges.len()).to_string() }
+                if !identity.trim().is_empty() { { format!(" · {identity}") } }
+            </summary>
             <label class="identity"><span>{ label }</span>
-                <input type="text" maxlength={MAX_IDENTITY_CHARS.to_string()} autocomplete={if homework.label.is_empty() { "name" } else { "off" }}
-                    spellcheck="false" value={get_identity(homework, course).to_owned()} {oninput} />
+                <input ref={field} type="text" maxlength={MAX_IDENTITY_CHARS.to_string()} autocomplete={if homework.label.is_empty() { "name" } else { "off" }}
+                    spellcheck="false" value={identity.to_owned()} {oninput} />
             </label>
+            { students::view(course, send) }
             { code }
         </details>
     }

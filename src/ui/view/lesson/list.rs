@@ -12,7 +12,7 @@ use crate::ui::state::model::page::Page;
 use crate::ui::state::model::plan::{FIRST_LESSON, PLANS};
 use crate::ui::view::backup;
 use crate::ui::view::lesson::homework::HomeworkForm;
-use crate::ui::view::lesson::{button, drafts, review};
+use crate::ui::view::lesson::{button, drafts, review, students};
 use crate::words::language::phrase;
 
 /// Draws one of the library's tabs from the course's index, once that index has loaded.
@@ -42,6 +42,7 @@ pub(crate) fn lessons(index: &Index, page: &Page, send: &Callback<Msg>) -> Html 
             { review::offers(&page.visitor.course, send) }
             <p>{ phrase!("course.each_lesson").text() }</p>
             <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &page.visitor.course.progress)) }</ol>
+            { students::view(&page.visitor.course, send) }
             { backup::view(&page.screen.backup_status, send) }
             <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>
         </>

@@ -70,10 +70,10 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
             if at.hints > 0 && at.reached.is_none() { <ol class="hints" reversed=true>{ for hints }</ol> }
         </>
     };
-    match at.reached.is_some() || at.outlook.dead_end.is_some() {
-        true => html! { <>{ verdict }{ help }</> },
-        false => html! { <>{ help }{ verdict }</> },
-    }
+    // The verdict keeps its position among the children. Otherwise it is rebuilt, and the name's field loses the focus.
+    let is_over = at.reached.is_some() || at.outlook.dead_end.is_some();
+    let (above, below) = if is_over { (Html::default(), help) } else { (help, Html::default()) };
+    html! { <>{ above }{ verdict }{ below }</> }
 }
 
 /// Draws the way to another challenge, once a lesson's challenge is solved.
@@ -161,6 +161,9 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
             }
             { one(phrase!("task.reset").text(), at.actions > 0 || is_played || at.outlook.dead_end.is_some(), LessonAction::Again) }
             if task.has_solution() && !locks.has(Lock::Solutions) { { one(solution, !is_played, LessonAction::Solution) } }
+            if props.course.offers_attempt(&props.lesson_state) {
+                { one(phrase!("task.resume_attempt").text(), true, LessonAction::ResumeAttempt) }
+            }
         </>
     }
 }

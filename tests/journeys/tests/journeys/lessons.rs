@@ -112,6 +112,34 @@ fn homework_is_handed_in_under_a_name_and_gets_its_marks() {
 }
 
 #[test]
+fn a_name_keeps_the_focus_while_the_challenge_is_solved_and_the_next_student_starts_afresh() {
+    journey("a shared computer", async |page: Page| {
+        let address = page.address().await;
+        page.navigate(&format!("{address}#homework=elect-s3")).await;
+        wait_for_heading(&page, "Elect S3").await;
+        skip_to_the_end(&page).await;
+        let focus = "const field = document.querySelector('.hand-in input');
+            field.closest('details').open = true; field.focus(); window.nameField = field";
+        let has_focus = "return document.activeElement === window.nameField";
+        page.eval::<()>(focus, vec![]).await;
+        page.type_text("Ann Lee").await;
+        page.eval::<()>("document.activeElement.blur()", vec![]).await;
+        page.send_shortcut("3").await;
+        page.send_shortcut("t").await;
+        page.eval::<()>("window.nameField.focus()", vec![]).await;
+        page.wait_for_text("this code for “Ann Lee”").await;
+        assert!(page.eval::<bool>(has_focus, vec![]).await);
+
+        page.click_button("Start afresh as another student").await;
+        page.wait_for_text("Continue as Ann Lee (1 solved)").await;
+        page.wait_for_text("0 of 1 solved").await;
+        assert!(page.eval::<bool>(has_focus, vec![]).await);
+        page.click_button("Continue as Ann Lee (1 solved)").await;
+        page.wait_for_text("this code for “Ann Lee”").await;
+    });
+}
+
+#[test]
 fn the_first_task_is_visible_and_can_be_done_without_pressing_play() {
     journey("the first task", async |page: Page| {
         page.click_button("Learn").await;

@@ -49,7 +49,7 @@ pub(crate) fn has_own_run(lesson: &LessonState, run: &Run) -> bool {
             || run.latest > segment.end.0
             || run.player.time_and_event_count() > segment.end
     });
-    lesson.at.away || lesson.at.actions > 0 || has_gone_on
+    lesson.at.away || lesson.at.actions > 0 || has_gone_on || !run.stage.queue.is_empty()
 }
 
 /// Returns to a stop in the step that has just loaded.
@@ -81,15 +81,15 @@ pub fn restore(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bo
 }
 
 /// Puts the learner's actions, and the time that has passed, back into the run of a step that has just been restored.
-/// `text` is the saved run.
-pub(crate) fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
-    let Ok(attempt) = saved_run::read(text) else { return };
+/// `text` is the saved run. Returns `false`, and changes nothing, if that run belongs to another task.
+pub(crate) fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) -> bool {
+    let Ok(attempt) = saved_run::read(text) else { return false };
     let task = run.player.recording();
     let shared = task.acts.iter().zip(attempt.open.recording.acts.iter()).take_while(|(a, b)| a == b).count();
     // The lesson may have been edited since, and the actions would then mean something else.
     let is_same_task = task.setup == attempt.open.recording.setup && shared == task.acts.len();
     if !is_same_task || run.player.switch_recording(attempt.open.recording.clone()).is_err() {
-        return;
+        return false;
     }
     // The goal counts only from the end of the set-up.
     show::finish(run);
@@ -97,5 +97,7 @@ pub(crate) fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, 
     sync::sync_step(run, role, cx);
     run.restore(attempt.open.now, attempt.open.end);
     run.branches = saved_run::restore_branches(&attempt);
+    run.stage.queue = saved_run::restore_queue(&attempt.open);
     run.sync();
+    true
 }

@@ -5,7 +5,9 @@ use std::rc::Rc;
 use crate::activities::lesson::own_run::{adopt_run, mark_stop};
 use crate::activities::lesson::renaming::rename_servers;
 use crate::activities::lesson::sync::has_left_script;
-use crate::activities::lesson::{answers, consequence, evidence, homework, options, show, slide, subject};
+use crate::activities::lesson::{
+    answers, attempt, consequence, evidence, homework, options, show, slide, subject,
+};
 use crate::base::direction::Direction;
 use crate::lesson::data::{Lesson, Part, Sheet};
 use crate::lesson::stage::begins_new_run;
@@ -67,6 +69,7 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
     let find_explanation =
         |direction| slide::find_explanation(lesson, direction).filter(|_| cx.surface.is_presenting);
     let has_attempt = lesson.at.actions > 0 && lesson.at.solution != SolutionState::Played;
+    let before = lesson.clone();
     let sequel = match learn {
         LessonAction::Hint => return Rc::make_mut(lesson).at.hints += 1,
         LessonAction::CopyCode => return copy_code(lesson, cx, false),
@@ -115,7 +118,9 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         LessonAction::Solution if !lesson.has_solution() => Sequel::Nothing,
         LessonAction::Solution => show_or_play_solution(&mut Rc::make_mut(lesson).at),
         LessonAction::Again => return start_again(lesson, run, cx),
+        LessonAction::ResumeAttempt => return resume_attempt(lesson, run, cx),
         LessonAction::TakeOver => {
+            attempt::keep(lesson, run, cx);
             mark_stop(lesson, &run.player);
             return adopt_run(lesson, run, cx);
         }
@@ -131,12 +136,25 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         | LessonAction::OpenDaily
         | LessonAction::ShowResults(_) => Sequel::Nothing,
     };
-    let drops_attempt =
-        has_attempt && matches!(sequel, Sequel::Play) && lesson.at.solution == SolutionState::Played;
+    let replaces_run = matches!(sequel, Sequel::Play | Sequel::Show);
+    if replaces_run {
+        attempt::keep(&before, run, cx);
+    }
     carry_out(lesson, run, cx, sequel);
     // Without a word, a saved entry would seem to change.
-    if drops_attempt {
-        cx.screen.notice = Some(Notice { text: phrase!("task.is_reset").to_string(), offer: None });
+    if replaces_run && has_attempt && before.task().is_some() {
+        let text = phrase!("task.is_reset").to_string();
+        let undo = Action::Lesson(LessonAction::ResumeAttempt);
+        cx.screen.notice = Some(Notice::new(text, phrase!("branches.undo").text(), undo));
+    }
+}
+
+/// Replaces the played solution, or the task's beginning, by the attempt that was kept.
+fn resume_attempt(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    if cx.visitor.course.offers_attempt(lesson) {
+        let sequel = restart(&mut Rc::make_mut(lesson).at);
+        carry_out(lesson, run, cx, sequel);
+        cx.request(Request::ResumeAttempt);
     }
 }
 
@@ -216,6 +234,7 @@ fn go_back(lesson: &mut Rc<LessonState>) -> Sequel {
 
 /// Shows the step's last stop: its end, with the answer and its explanation, or with the solution.
 pub(crate) fn show_outcome(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    attempt::keep(lesson, run, cx);
     let is_slide = cx.surface.is_presenting;
     let open = Rc::make_mut(lesson);
     if open.is_asking() {
@@ -256,6 +275,7 @@ pub(crate) fn on_loaded(
     });
     match read {
         Ok(Sequel::OpenStep(step)) if lesson_state.is_review => begin_step(lesson_state, run, cx, step),
+        Ok(Sequel::Play) => begin_run(lesson_state, run, cx),
         Ok(sequel) => carry_out(lesson_state, run, cx, sequel),
         Err(why) => Rc::make_mut(lesson_state).error = Some(why),
     }
@@ -273,6 +293,7 @@ pub(crate) fn go_on_to(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &m
         let step = link.find_step(lesson).unwrap_or(0);
         return open_step(lesson_state, run, cx, step);
     }
+    attempt::keep(lesson_state, run, cx);
     cx.screen.make_room_for_text();
     cx.screen.aside = None;
     cx.request(Request::Fetch(link.file.clone()));
@@ -320,6 +341,7 @@ pub(crate) fn open_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &
 /// Like [`open_step`], also for the one step of a review.
 pub(crate) fn begin_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
     let Some(lesson) = lesson_state.lesson.clone() else { return };
+    attempt::keep(lesson_state, run, cx);
     let begins_new_run = has_left_script(&run.player, lesson_state);
     // A lesson that has only just loaded has no servers yet.
     let is_next = step == lesson_state.at.step + 1 && !lesson_state.at.servers.is_empty();
@@ -339,10 +361,16 @@ pub(crate) fn begin_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: 
         };
         cx.request(Request::Record(seen));
     }
-    load_step_run(lesson_state, run, cx, true);
+    begin_run(lesson_state, run, cx);
     if let Part::Challenge(id) = &here.part {
         cx.request(Request::Fetch(Link::challenge(id).file));
     }
+}
+
+/// Plays the run of a step or challenge that has just opened, or goes on from the learner's earlier attempt.
+fn begin_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    load_step_run(lesson, run, cx, true);
+    attempt::request_resume(lesson, cx);
 }
 
 /// Loads the step's run, and either plays its segment or skips to the end.
@@ -459,6 +487,11 @@ fn show_or_play_solution(at: &mut StepState) -> Sequel {
 
 /// Begins the step again. *Undo* brings an unfinished attempt at its task back.
 fn start_again(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    if attempt::is_open(lesson) && lesson.at.actions > 0 {
+        // A solution that is still playing counts even so.
+        attempt::keep(lesson, run, cx);
+        attempt::forget(lesson, cx);
+    }
     let at = &lesson.at;
     // The actions of a played solution must not come back as the learner's own.
     let is_own = at.actions > 0 && at.reached.is_none() && at.solution != SolutionState::Played;
@@ -474,7 +507,7 @@ fn start_again(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
     }
 }
 
-fn restart(at: &mut StepState) -> Sequel {
+pub(super) fn restart(at: &mut StepState) -> Sequel {
     *at = StepState { step: at.step, hints: at.hints, earlier: at.earlier.take(), ..StepState::default() };
     Sequel::Play
 }
@@ -495,6 +528,7 @@ fn return_to_step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context)
     if let Some(stop) = stop.filter(|stop| *stop < run.player.time_and_event_count()) {
         run.go_to_event(moment_of(stop));
     }
+    attempt::request_resume(lesson, cx);
 }
 
 /// Copies the open challenge's result code, or with `is_link` a link that checks it.

@@ -162,7 +162,7 @@ fn check_goal(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
 
 fn record_success(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
-    if !evidence::shows_close_up(cx.screen) {
+    if !evidence::shows_close_up(cx.screen) && !may_be_typing_in_tool(cx) {
         cx.screen.close_tool();
     }
     let graded = grade(&run.player, lesson);
@@ -178,6 +178,15 @@ fn record_success(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context)
         }
         let mark = if cx.surface.is_presenting { StepOutcome::Seen } else { StepOutcome::Right };
         record_outcome(lesson, cx, mark);
+    }
+}
+
+/// Returns whether closing the tool could take a field away while the learner types, so that the rest acts as shortcuts.
+fn may_be_typing_in_tool(cx: &Context) -> bool {
+    match cx.screen.tool() {
+        None | Some(Tool::Inside | Tool::Why | Tool::Legend) => false,
+        Some(Tool::Commands) if cx.surface.is_small => !cx.screen.field.input.is_empty(),
+        Some(_) => !cx.surface.is_small,
     }
 }
 

@@ -170,6 +170,10 @@ impl Progress {
         self.solved.get(challenge)
     }
 
+    pub(crate) fn count_solved(&self) -> usize {
+        self.solved.len()
+    }
+
     /// Returns whether a text is a progress file.
     pub(crate) fn is_progress_file(text: &str) -> bool {
         text.lines().next().is_some_and(|line| line.trim_end() == FILE_HEADER)

@@ -136,6 +136,7 @@ fn find_need_in_lesson(action: &LessonAction) -> Need {
         | LessonAction::Hint
         | LessonAction::Solution
         | LessonAction::Again
+        | LessonAction::ResumeAttempt
         | LessonAction::TakeOver
         | LessonAction::ComeBack
         | LessonAction::Wait

@@ -8,6 +8,8 @@ use crate::model::activity::{Move, Role};
 use crate::model::branches::{Branch, Branches, MAX_UNDO_STEPS, StepScope, UndoStep};
 use crate::model::console::line::LineContent;
 use crate::model::context::{Context, Request};
+use crate::model::lesson::LessonAction;
+use crate::model::lesson::place::SolutionState;
 use crate::model::live::Tracking;
 use crate::model::page::Page;
 use crate::model::run::Run;
@@ -149,7 +151,10 @@ pub fn undo(run: &mut Run, role: &Role, cx: &mut Context) {
         return cx.request(Request::Storage(storage::Request::RestoreRun));
     }
     let Some(state) = run.branches.undo_stack.pop() else {
-        if cx.visit.undo_target(role.is_own()).is_some() {
+        let played = role.lesson().filter(|lesson| lesson.at.solution == SolutionState::Played);
+        if played.is_some_and(|lesson| cx.visitor.course.offers_attempt(lesson)) {
+            cx.request(Request::Act(LessonAction::ResumeAttempt.into()));
+        } else if cx.visit.undo_target(role.is_own()).is_some() {
             cx.request(Request::Go(Move::Undo));
         } else {
             run.print(LineContent::Remark(phrase!("message.there_nothing").to_string()));

@@ -2,16 +2,20 @@
 
 use crate::model::lecture::NamedRun;
 use crate::model::lesson::progress::Progress;
+use crate::model::lesson::student::StudentWork;
 use crate::model::runs::hash_text;
 use crate::model::storage::Backup;
 use crate::script::file::MAX_SCRIPT_BYTES;
-use crate::stored::backup::StoredBackup;
+use crate::stored::backup::{StoredBackup, StoredStudent};
 use crate::words::language::phrase;
 
 pub(crate) const FILE_NAME: &str = "raftarium backup.txt";
 const HEADER_PREFIX: &str = "# A backup of Raftarium";
 /// New lines of progress and new kinds of lecture items need no new version, because they pass through unread.
 const VERSION: u32 = 1;
+/// The format with several students. Earlier releases would drop them without a word.
+const VERSION_WITH_STUDENTS: u32 = 2;
+const MAX_STUDENTS: usize = 1_000;
 const MAX_RUNS: usize = 10_000;
 /// The limit for a progress file, whose unknown lines are kept and could otherwise fill the storage.
 const MAX_PROGRESS_BYTES: usize = 1 << 20;
@@ -22,12 +26,17 @@ pub(crate) fn has_header(text: &str) -> bool {
 }
 
 /// Returns the file's text, or says that it would be too large to open again.
-pub fn write(Backup { runs, playlist, progress }: Backup) -> Result<String, String> {
+pub fn write(Backup { runs, playlist, progress, students }: Backup) -> Result<String, String> {
     let count = runs.len();
     let runs = runs.into_iter().map(|run| [run.name, run.text]).collect();
-    let body =
-        serde_json::to_string(&StoredBackup { runs, playlist, progress }).map_err(|why| why.to_string())?;
-    let text = format!("{HEADER_PREFIX}, format {VERSION}, checksum {:016x}\n{body}\n", hash_text(&body));
+    let version = if students.is_empty() { VERSION } else { VERSION_WITH_STUDENTS };
+    let students = students
+        .into_iter()
+        .map(|StudentWork { identities, progress }| StoredStudent { identities, progress })
+        .collect();
+    let body = serde_json::to_string(&StoredBackup { runs, playlist, progress, students })
+        .map_err(|why| why.to_string())?;
+    let text = format!("{HEADER_PREFIX}, format {version}, checksum {:016x}\n{body}\n", hash_text(&body));
     check_size(&text, count)?;
     Ok(text)
 }
@@ -45,7 +54,7 @@ pub fn read(text: &str) -> Result<Backup, String> {
     let (version, rest) =
         rest.strip_prefix(", format ").and_then(|it| it.split_once(',')).ok_or_else(damaged)?;
     match version.parse() {
-        Ok(VERSION) => {}
+        Ok(VERSION | VERSION_WITH_STUDENTS) => {}
         Ok(0) | Err(_) => return Err(damaged()),
         Ok(_) => return Err(phrase!("backup.newer").to_string()),
     }
@@ -53,16 +62,23 @@ pub fn read(text: &str) -> Result<Backup, String> {
     if checksum.trim() != format!("checksum {:016x}", hash_text(body.trim())) {
         return Err(damaged());
     }
-    let StoredBackup { mut runs, playlist, progress } = serde_json::from_str(body).map_err(|_| damaged())?;
+    let StoredBackup { mut runs, playlist, progress, students } =
+        serde_json::from_str(body).map_err(|_| damaged())?;
     check_size(text, runs.len())?;
     runs.sort();
     let has_bad_run =
         runs.iter().flatten().any(String::is_empty) || runs.windows(2).any(|pair| pair[0][0] == pair[1][0]);
-    if has_bad_run || !Progress::is_progress_file(&progress) {
+    let has_bad_students =
+        students.len() > MAX_STUDENTS || students.iter().any(|it| !Progress::is_progress_file(&it.progress));
+    if has_bad_run || has_bad_students || !Progress::is_progress_file(&progress) {
         return Err(damaged());
     }
     let runs = runs.into_iter().map(|[name, text]| NamedRun { name, text }).collect();
-    Ok(Backup { runs, playlist, progress })
+    let students = students
+        .into_iter()
+        .map(|StoredStudent { identities, progress }| StudentWork { identities, progress })
+        .collect();
+    Ok(Backup { runs, playlist, progress, students })
 }
 
 fn read_progress(text: &str) -> Result<Backup, String> {

@@ -1,15 +1,18 @@
-//! A student says who they are, and saves their hand-in.
+//! A student says who they are, saves their hand-in, or takes the browser over from another student.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::activities::lesson::homework;
+use crate::activities::lesson::{attempt, homework};
 use crate::lesson::hand_in::MAX_IDENTITY_CHARS;
+use crate::model::course::Course;
 use crate::model::lesson::HandInAction;
 use crate::model::lesson::effects::LessonEffect;
-use crate::model::lesson::student::Student;
+use crate::model::lesson::student::{Student, StudentId};
 use crate::model::msg::Effect;
+use crate::model::storage::Request;
 use crate::shell::model::Model;
+use crate::shell::update::finish;
 
 /// Reads the student from the storage, where another tab may have corrected them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -24,24 +27,59 @@ pub(crate) fn set_student(model: &mut Model, student: Student) {
     Rc::make_mut(&mut model.visitor.course).student = Some(Rc::new(student));
 }
 
+/// Reads the student again, if a homework's page has needed them before.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn reload_student(model: &mut Model) {
+    if let Some(mark) = model.visitor.course.student.as_ref().map(|student| student.browser_mark) {
+        load_student(model, mark);
+    }
+}
+
+/// Goes on as the student whom this or another tab has chosen. Nothing of the earlier student's work stays on screen.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn switch_student(model: &mut Model, id: StudentId, progress: &str) {
+    model.with_run(attempt::keep_open);
+    let Course { progress, review_state, .. } = Course::new(progress);
+    let course = Rc::make_mut(&mut model.visitor.course);
+    course.student_id = id;
+    course.progress = Default::default();
+    *course.course_progress.as_mut().unwrap_or(&mut course.progress) = progress;
+    course.review_state.is_returning = review_state.is_returning;
+    course.review_state.candidates = review_state.candidates;
+    course.review_state.review = None;
+    if let Some(student) = &mut course.student {
+        Rc::make_mut(student).identities.clear();
+    }
+    reload_student(model);
+    model.visit.forget_steps();
+    model.with_run(attempt::hand_over);
+    finish(model, None);
+}
+
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(model: &mut Model, action: HandInAction) {
-    let Some(homework) = model.page().lesson().map(|lesson| lesson.homework.clone()) else { return };
     match action {
-        HandInAction::SetIdentity(text) => {
-            let Some(student) = &mut Rc::make_mut(&mut model.visitor.course).student else { return };
-            let identity: String = text.chars().take(MAX_IDENTITY_CHARS).collect();
-            Rc::make_mut(student).identities.insert(homework.label.clone(), identity.clone());
-            model
-                .effects
-                .push(Effect::Learn(LessonEffect::SaveIdentity(Box::new((homework.label, identity)))));
-        }
-        HandInAction::Save => {
-            let Some(hand_in) = homework::make_hand_in(&homework, &model.visitor.course) else { return };
-            // A teacher collects many of these files in one folder.
-            let who = hand_in.sender.identity.replace(|letter: char| letter.is_ascii_punctuation(), " ");
-            let name = format!("raftarium-homework-{}.txt", who.trim());
-            model.effects.push(Effect::Download { name, text: hand_in.print() + "\n" });
-        }
+        HandInAction::SetIdentity(text) => set_identity(model, &text),
+        HandInAction::Save => save(model),
+        HandInAction::SwitchStudent(student) => model.request_storage(Request::SwitchStudent(student)),
     }
+}
+
+fn set_identity(model: &mut Model, text: &str) {
+    let Some(label) = model.page().lesson().map(|lesson| lesson.homework.label.clone()) else { return };
+    let Some(student) = &mut Rc::make_mut(&mut model.visitor.course).student else { return };
+    let identity: String = text.chars().take(MAX_IDENTITY_CHARS).collect();
+    Rc::make_mut(student).identities.insert(label.clone(), identity.clone());
+    model.effects.push(Effect::Learn(LessonEffect::SaveIdentity(Box::new((label, identity)))));
+}
+
+fn save(model: &mut Model) {
+    let Some(lesson) = model.page().lesson().cloned() else { return };
+    // A solution that is still playing belongs in the file.
+    model.with_run(attempt::keep_open);
+    let Some(hand_in) = homework::make_hand_in(&lesson.homework, &model.visitor.course) else { return };
+    // A teacher collects many of these files in one folder.
+    let who = hand_in.sender.identity.replace(|letter: char| letter.is_ascii_punctuation(), " ");
+    let name = format!("raftarium-homework-{}.txt", who.trim());
+    model.effects.push(Effect::Download { name, text: hand_in.print() + "\n" });
 }

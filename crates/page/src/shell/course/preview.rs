@@ -8,7 +8,9 @@ use std::rc::Rc;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use crate::activities::lesson::attempt;
 use crate::lesson::course::Files;
+use crate::lesson::hand_out::{self, Included};
 use crate::lesson::parcel;
 use crate::model::activity::{Move, Role};
 use crate::model::lesson::link::Link;
@@ -46,11 +48,14 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
         .as_ref()
         .is_none_or(|drafts| drafts.received_link.is_none() || drafts.texts != texts)
     {
-        let received_link = Some(parcel::encode(&texts)?);
+        let whole_link = parcel::encode(&texts)?;
+        // A teacher may give students the address that the browser shows.
+        let without_notes = hand_out::prepare(&texts, Included { notes: false, ..Included::ALL });
+        let received_link = Some(parcel::encode(&without_notes)?);
         model.go(Move::Home);
         model.visit.unload_lessons();
         model.effects.extend([Effect::CloseDrafts, Effect::Judge(json!([texts, {}]).to_string())]);
-        *begin(model) = LessonPreview { texts, received_link, ..LessonPreview::default() };
+        *begin(model) = LessonPreview { texts, received_link, whole_link, ..LessonPreview::default() };
         loading::reload(model);
     }
     model.place.screen.dialog = None;
@@ -58,17 +63,26 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
     Ok(())
 }
 
-/// Returns the link that holds the open lesson or challenge, or says why there is none. Returns `None` if it is ours.
-pub(crate) fn link_to_share(page: &Page) -> Option<Result<String, &'static str>> {
+/// Returns the link that holds the open lesson or challenge, or why there is none, and what `included` could add to it.
+/// Returns `None` if the lesson is ours.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn link_to_share(
+    page: &Page,
+    included: Included,
+) -> Option<(Result<String, &'static str>, Included)> {
     let (drafts, link) = (page.services.drafts.as_ref()?, page.lesson().map(|lesson| &lesson.link)?);
     let path =
         link.to_challenge().map_or(format!("{}/lesson.md", link.file), |id| format!("challenges/{id}.md"));
-    let is_draft = drafts.texts.contains_key(&path);
-    is_draft.then(|| Ok(link.append_to(&parcel::encode(&parcel::select(&drafts.texts, &path))?)))
+    drafts.texts.get(&path)?;
+    let texts = parcel::select(&drafts.texts, &path);
+    // The notes may link to a challenge that the lesson itself doesn't need.
+    let prepared = parcel::select(&hand_out::prepare(&texts, included), &path);
+    Some((parcel::encode(&prepared).map(|fragment| link.append_to(&fragment)), Included::found_in(&texts)))
 }
 
 /// Puts real servers and the course's progress out of reach, and returns the drafts.
 fn begin(model: &mut Model) -> &mut LessonPreview {
+    model.with_run(attempt::keep_open);
     if model.activity().is_connecting() {
         model.go(Move::Abandon);
     }

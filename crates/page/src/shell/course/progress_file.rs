@@ -17,7 +17,7 @@ use crate::words::language::phrase;
 pub fn import(model: &mut Model, text: &Result<String, String>) {
     match text.as_deref().map_err(String::clone).and_then(backup::read) {
         // Progress alone needs no room in the storage, so it is taken at once.
-        Ok(backup) if backup.runs.is_empty() && backup.playlist.is_empty() => {
+        Ok(backup) if backup.runs.is_empty() && backup.playlist.is_empty() && backup.students.is_empty() => {
             let course = Rc::make_mut(&mut model.visitor.course);
             let progress = course.course_progress.as_mut().unwrap_or(&mut course.progress);
             // Reading the file has checked that this is progress.
@@ -40,7 +40,6 @@ pub fn report(model: &mut Model, text: String) {
 
 /// Saves the progress in the course in the browser.
 pub fn save(effects: &mut Vec<Effect>, course: &Course) {
-    let effect =
-        LessonEffect::SaveProgress(course.course_progress.as_ref().unwrap_or(&course.progress).write());
-    effects.push(Effect::Learn(effect));
+    let text = course.course_progress.as_ref().unwrap_or(&course.progress).write();
+    effects.push(Effect::Learn(LessonEffect::SaveProgress(Box::new((course.student_id, text)))));
 }

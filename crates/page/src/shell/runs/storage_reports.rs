@@ -13,7 +13,7 @@ use crate::model::runs::show_name;
 use crate::model::storage::StorageReport;
 use crate::run::autosave;
 use crate::run::storage::{backup, is_seen};
-use crate::shell::course::progress_file;
+use crate::shell::course::{hand_in, progress_file};
 use crate::shell::lecture::playing;
 use crate::shell::model::Model;
 use crate::shell::runs::{deleting, set_save_error};
@@ -24,17 +24,26 @@ use crate::words::language::{Slot, phrase};
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
     match msg {
-        StorageReport::Listed { runs, lecture, progress, is_available } => {
+        StorageReport::Listed { runs, lecture, students, is_available } => {
+            if students.current != model.visitor.course.student_id {
+                hand_in::switch_student(model, students.current, &students.progress);
+            }
+            if students.others != model.visitor.course.other_students {
+                Rc::make_mut(&mut model.visitor.course).other_students = students.others;
+            }
             model.visitor.saved_runs.all = runs;
             model.place.lecture.replace_items(&mut model.visitor.lecture, lecture);
             model.visitor.lecture.is_requested = true;
             saving::claim_if_listed(model);
             playing::sync(model);
             let has_lesson = model.page().lesson().is_some_and(|open| open.lesson.is_some());
-            adopt_progress(&mut model.visitor.course, has_lesson, &progress);
+            adopt_progress(&mut model.visitor.course, has_lesson, &students.progress);
             saving::give_up_taken_name(model);
             let error = model.page().with_run().and_then(|page| describe_error(&page, is_available));
             model.place.activity.run_mut().into_iter().for_each(|run| set_save_error(run, error.clone()));
+        }
+        StorageReport::StudentRefused => {
+            progress_file::report(model, phrase!("students.refused").to_string())
         }
         StorageReport::Moved(name) => {
             let run = model.place.activity.run_mut()?;
@@ -85,6 +94,8 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
             progress_file::report(model, phrase!("playlist.no_room").to_string());
         }
         StorageReport::BackupMerged { added: Some(n), has_runs, has_lecture, has_progress } => {
+            // A backup with several students can give the current one a name.
+            hand_in::reload_student(model);
             let parts = [
                 (has_runs || !(has_lecture || has_progress)).then(|| phrase!("backup.part.runs", n = n)),
                 has_lecture.then(|| phrase!("backup.part.lecture")),

@@ -1,5 +1,6 @@
 //! Properties of every activity, and of every pair of activities, in a simulated browser tab.
 
+mod attempts;
 mod deleting;
 mod history;
 mod language;
@@ -13,6 +14,7 @@ mod random_visitor;
 mod rehearsal;
 mod review;
 mod saving;
+mod students;
 mod tab;
 mod tickets;
 mod two_tabs;

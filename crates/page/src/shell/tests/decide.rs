@@ -69,7 +69,11 @@ fn list_numbers(model: &Model) -> Vec<u32> {
 
 fn find_saved_progress(model: &Model) -> Option<String> {
     model.effects.iter().rev().find_map(|effect| {
-        if let Effect::Learn(LessonEffect::SaveProgress(text)) = effect { Some(text.clone()) } else { None }
+        if let Effect::Learn(LessonEffect::SaveProgress(saved)) = effect {
+            Some(saved.1.clone())
+        } else {
+            None
+        }
     })
 }
 

@@ -1,6 +1,7 @@
 //! Tests that data stored or exported by earlier releases still opens completely.
 
 mod demos_and_rounds;
+mod homework_and_marks;
 mod lecture_and_backup;
 mod named_runs;
 mod old_meanings;

@@ -46,7 +46,7 @@ pub(super) fn write(page: &Page) -> Bookmark {
         id: here.id,
         came_from: here.came_from,
         kind: describe(page.activity),
-        address: address::of_place(page),
+        address: find_whole_address(page),
         link: here.link.clone(),
         is_in_lecture: page.lecture.is_on(),
         lecture: page.lecture.cursor.clone().map(Into::into),
@@ -63,6 +63,16 @@ pub(super) fn write(page: &Page) -> Bookmark {
     match page.with_run() {
         Some(page) => add_run(bookmark, &page),
         None => bookmark,
+    }
+}
+
+/// Returns the place's address, with the speaker's notes that the address bar leaves out.
+fn find_whole_address(page: &Page) -> String {
+    let address = address::of_place(page);
+    let Some(drafts) = &page.services.drafts else { return address };
+    match drafts.received_link.as_ref().and_then(|link| address.strip_prefix(link)) {
+        Some(rest) => format!("{}{rest}", drafts.whole_link),
+        None => address,
     }
 }
 
@@ -291,7 +301,7 @@ pub(super) fn finish(model: &mut Model) {
         // The storage may have refused this "what if" before the reload.
         saving::schedule_save(model);
     } else if let Some(text) = named_run::find_text(&model.page(), &bookmark) {
-        model.with_run(|run, role, cx| lesson::bookmark::restore_attempt(run, role, cx, &text));
+        model.with_run(|run, role, cx| _ = lesson::bookmark::restore_attempt(run, role, cx, &text));
     }
     model.with_run(|run, role, cx| {
         if let Some((shows, end)) = step.effect.filter(|_| run.seek_goal().is_none()) {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::steps;
+use crate::activities::lesson::{attempt, steps};
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId, Role, Story};
 use crate::model::figure_2;
@@ -193,6 +193,7 @@ fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Pl
 }
 
 fn take_snapshot(model: &mut Model) -> Snapshot {
+    model.with_run(attempt::keep_open);
     end_moment(model);
     // The result codes go along with the visitor.
     let mut bookmark = Bookmark { result_codes: None, ..bookmark::write(&model.page()) };

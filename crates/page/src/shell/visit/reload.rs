@@ -40,9 +40,10 @@ pub struct TabMemory {
 /// The caller must first save the open run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn write(page: &Page) -> Option<String> {
-    if page.surface.is_embedded
-        || page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty()
-    {
+    let course = &page.visitor.course;
+    let has_only_watched =
+        page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty();
+    if page.surface.is_embedded || has_only_watched && course.attempts.is_empty() {
         return None;
     }
     let mut room = MAX_STORED_BYTES;
@@ -67,6 +68,13 @@ pub fn write(page: &Page) -> Option<String> {
             places.insert(0, place);
         }
     }
+    let mut attempts = Vec::new();
+    for ((student, is_draft, task), run) in &course.attempts {
+        if let Some(rest) = room.checked_sub(run.len()) {
+            room = rest;
+            attempts.push((*student, *is_draft, task.clone(), run.to_string()));
+        }
+    }
     let language = Some(phrase!("language.name").to_string());
     serde_json::to_string(&StoredVisit {
         version: VERSION,
@@ -74,6 +82,8 @@ pub fn write(page: &Page) -> Option<String> {
         locks: page.visitor.locks.print(),
         places,
         unsaved,
+        student: course.student_id,
+        attempts,
     })
     .ok()
 }
@@ -94,11 +104,18 @@ fn measure(place: &Bookmark) -> usize {
 pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok();
     let stored = stored.filter(|it| (VERSION_WITH_COPIES..=VERSION).contains(&it.version));
-    let Some((StoredVisit { version, locks, language, mut places, unsaved }, entry)) =
-        stored.zip(memory.entry)
+    let Some(StoredVisit { version, locks, language, mut places, unsaved, student, attempts }) = stored
     else {
         return false;
     };
+    let course = Rc::make_mut(&mut model.visitor.course);
+    for (student, is_draft, task, run) in attempts {
+        course.attempts.insert((student, is_draft, task), run.into());
+    }
+    if student != course.student_id {
+        places.iter_mut().for_each(Bookmark::forget_step);
+    }
+    let Some(entry) = memory.entry else { return false };
     let Some(position) = places.iter().position(|place| place.id == entry.place) else { return false };
     if position + 1 == places.len() && !memory.has_same_address {
         return false;

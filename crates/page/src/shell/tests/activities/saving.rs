@@ -259,7 +259,7 @@ fn a_refused_backup_names_its_cause_and_changes_nothing() {
         (SPECIMEN[..30].to_owned(), "cut short"),
         (SPECIMEN[..SPECIMEN.len() - 3].to_owned(), "cut short"),
         (SPECIMEN.replacen("cluster", "clutter", 1), "altered"),
-        (SPECIMEN.replacen("format 1", "format 2", 1), "newer version"),
+        (SPECIMEN.replacen("format 1", "format 3", 1), "newer version"),
         (SPECIMEN.to_owned() + &" ".repeat(16 << 20), "at most 16 MB"),
         (format!("{FILE_HEADER}\nstep a b right\nsolved elect-s3 1 elect-s3.A"), "cut short"),
         (FILE_HEADER.to_owned() + &"\n".repeat(1 << 20), "at most 1 MB"),

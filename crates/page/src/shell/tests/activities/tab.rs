@@ -10,8 +10,7 @@ use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::{Effect, Msg};
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
-use crate::run::autosave::needs_saving;
-use crate::run::storage::{list_runs, load_last_open, load_progress, load_runs};
+use crate::run::storage::{list_runs, load_last_open, load_progress, load_runs, student};
 use crate::shell::model::{Model, StartupInput};
 use crate::shell::storage;
 use crate::shell::tests::decide;
@@ -107,6 +106,7 @@ impl Tab {
             fragment: self.address().into(),
             runs: list_runs(&*self.storage),
             progress: load_progress(&*self.storage),
+            student: student::load_current(&*self.storage),
             left_open: load_last_open(&*self.storage),
             embedded: self.is_embedded,
             ..StartupInput::default()
@@ -126,7 +126,7 @@ impl Tab {
 
     /// Reloads the page, after `change` has changed what the tab has stored.
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
-        if needs_saving(&self.model.page()) {
+        if storage::has_open_work(&self.model.page()) {
             // A page that is closing handles no replies.
             self.model = storage::save_by_copy(&*self.storage, &self.model).0;
         }

@@ -98,6 +98,18 @@ fn too_many_actions_fail_a_goal_until_the_past_is_changed() {
 }
 
 #[test]
+fn a_solved_task_leaves_a_tool_with_fields_open() {
+    let mut model = lesson("make-one-lead");
+    enter_line(&mut model, "timeout S4");
+    update(&mut model, ToolAction::Open(Tool::Events));
+    update(&mut model, LessonAction::Skip);
+    assert_eq!(
+        (model.open_lesson().at.reached.is_some(), model.place.screen.tool()),
+        (true, Some(Tool::Events))
+    );
+}
+
+#[test]
 fn a_solved_task_closes_the_tool() {
     let mut model = lesson("make-one-lead");
     update(&mut model, ToolAction::Open(Tool::Inside));

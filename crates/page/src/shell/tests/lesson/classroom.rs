@@ -4,6 +4,7 @@ use super::*;
 use crate::first_screen::guide::awaits_play;
 use crate::first_screen::stage::way_on;
 use crate::first_screen::stops::heading::{self, Heading};
+use crate::lesson::hand_out::Included;
 use crate::lesson::parcel;
 use crate::model::action::{Action, OpenAction};
 use crate::model::input::Input;
@@ -16,7 +17,7 @@ use crate::model::press::{Focus, KeyPress};
 use crate::model::reply::Reply;
 use crate::model::sharing::ShareAction;
 use crate::recording::link::Link as RunLink;
-use crate::shell::visit::address;
+use crate::shell::visit::{address, reload};
 use crate::time::notes;
 
 /// Has the name of one of ours, and a challenge whose name leads to another address.
@@ -214,6 +215,36 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
 }
 
 #[test]
+fn neither_share_nor_the_address_gives_students_what_is_private() {
+    let lesson = OWN_LESSON.replace("/../../kv/x\n```", "crash\n```\n```notes\nNOTE\n```");
+    let challenge = "---\ntitle: Crash\nlevel: 1\npar: 1\n---\n```show\ncluster 3\n```\n\
+        ```do\nDown.\ngoal: S3 state=crashed\nhint: HINT\n```\n```solution\nkill S3 # SOLUTION\n```\n";
+    let texts = [("a/lesson.md".into(), lesson), ("challenges/crash.md".into(), challenge.into())].into();
+    let find_secrets = |link: &str| {
+        let texts = format!("{:?}", parcel::decode(link).unwrap().unwrap());
+        ["NOTE", "HINT", "SOLUTION"].map(|secret| texts.contains(secret))
+    };
+    let mut teacher = new_model();
+    send(&mut teacher, Msg::linked(parcel::encode(&texts).unwrap() + "&lesson=a&step=second"));
+    assert!(!find_secrets(&address::derive(&teacher.page()))[0]);
+    assert!(find_secrets(&reload::write(&teacher.page()).unwrap())[0], "a reload keeps the notes");
+    send(&mut teacher, ShareAction::Show);
+    let link = teacher.place.screen.sharing.fragment.clone();
+    assert_eq!(find_secrets(&link), [false; 3]);
+    for (nth, (option, ..)) in teacher.place.screen.sharing.list_private_choices().into_iter().enumerate() {
+        send(&mut teacher, ShareAction::Switch(option));
+        assert_eq!(find_secrets(&teacher.place.screen.sharing.fragment), [0, 1, 2].map(|it| it <= nth));
+    }
+    assert_eq!(teacher.place.screen.sharing.included, Included::ALL);
+
+    let mut student = new_model();
+    send(&mut student, Msg::linked(link));
+    assert!(!student.open_lesson().has_solution());
+    enter_line(&mut student, "kill S3");
+    assert!(student.open_lesson().earned_code().is_some());
+}
+
+#[test]
 fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addresses() {
     let mut model = new_model();
     send(&mut model, Msg::linked("#lesson=02-leader-election".into()));
@@ -225,7 +256,7 @@ fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addres
     for effect in effects {
         assert!(!matches!(&effect, Effect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
         assert!(
-            !matches!(&effect, Effect::Learn(LessonEffect::SaveProgress(text)) if *text != progress),
+            !matches!(&effect, Effect::Learn(LessonEffect::SaveProgress(saved)) if saved.1 != progress),
             "{effect:?}"
         );
     }

@@ -98,8 +98,8 @@ fn the_course_continues_at_the_step_that_was_left() {
     for (step, id) in [(2, "why-a-majority"), (1, "a-candidate-asks-for-votes")] {
         update(&mut model, LessonAction::Step(step));
         let saved = model.effects.iter().rev().find_map(|effect| {
-            if let Effect::Learn(LessonEffect::SaveProgress(text)) = effect {
-                Some(text.clone())
+            if let Effect::Learn(LessonEffect::SaveProgress(saved)) = effect {
+                Some(saved.1.clone())
             } else {
                 None
             }

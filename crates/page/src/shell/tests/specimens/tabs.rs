@@ -25,7 +25,12 @@ const MAX_PRESSES: usize = 5;
 /// Starts the page as a reload of this tab does. The journeys in `earlier_release.rs` test the real browser layer, and
 /// with it the playlist and the settings.
 pub(super) fn reload(name: &str) -> Model {
-    let tab: Value = serde_json::from_str(&specimen(&format!("tabs/{name}.json"))).unwrap();
+    reload_file(&format!("tabs/{name}.json"))
+}
+
+/// Like [`reload`], for a tab in any folder of the specimens.
+pub(super) fn reload_file(path: &str) -> Model {
+    let tab: Value = serde_json::from_str(&specimen(path)).unwrap();
     let local = |key: &str| tab["localStorage"][format!("raftarium:/:{key}")].as_str();
     // Each item of a tab begins with a line that has the tab's fragment.
     let in_tab = |key: &str| tab["sessionStorage"][format!("raftarium:/:{key}")].as_str()?.split_once('\n');
