@@ -93,25 +93,6 @@ fn bound_old_reads(calls: &[Call], range: TimeRange) -> (u64, u64) {
     bounds
 }
 
-/// Returns the bounds of the longest time without a saved write. It is at least the longest time for which a write waited
-/// while none was answered, and at most the longest time in which none was answered.
-fn bound_gap(calls: &[Call], range: TimeRange) -> (u64, u64) {
-    let writes = || calls.iter().filter(|call| !call.command.starts_with("GET"));
-    let mut answers = Vec::from_iter(
-        writes().filter_map(|call| call.end.as_ref()).filter(|end| end.1 == "ok").map(|end| end.0),
-    );
-    answers.sort();
-    let find_longest_silence = |from: u64, to: u64| {
-        let inside = answers.iter().copied().filter(|at| (from..to).contains(at));
-        let times = Vec::from_iter([from].into_iter().chain(inside).chain([to]));
-        times.windows(2).map(|pair| pair[1].saturating_sub(pair[0])).max().unwrap_or(0)
-    };
-    let waits = writes().map(|call| (call.begins, call.end.as_ref().map_or(u64::MAX, |end| end.0)));
-    let waited =
-        waits.map(|(from, to)| find_longest_silence(from.max(range.from.0), to.min(range.to.0))).max();
-    (waited.unwrap_or(0), find_longest_silence(range.from.0, range.to.0))
-}
-
 #[test]
 fn the_counts_of_any_range_agree_with_the_exported_history() {
     let mut totals = [0; 6];
@@ -132,7 +113,7 @@ fn the_counts_of_any_range_agree_with_the_exported_history() {
             );
             let slowest =
                 inside.clone().map(|call| call.end.as_ref().map_or(end, |end| end.0) - call.begins).max();
-            assert_eq!(sum.slowest.map(|took| took.0), slowest, "{context}");
+            assert_eq!(sum.slowest().map(|took| took.0), slowest, "{context}");
 
             let turns =
                 (1..=end / TURN).filter(|turn| range.contains(Time(turn * TURN))).count() * LOADS.len();
@@ -145,11 +126,6 @@ fn the_counts_of_any_range_agree_with_the_exported_history() {
                 "{context}: {sum:?}"
             );
 
-            let (waited, silent) = bound_gap(&calls, range);
-            assert!(
-                (waited..=silent).contains(&sum.longest_time_unsaved().0),
-                "{context}: {waited} {silent} {sum:?}"
-            );
             let counts = [sum.answered, sum.refused, sum.unknown, sum.missed, least, sum.outages as u64];
             totals.iter_mut().zip(counts).for_each(|(total, count)| *total += count);
         }

@@ -26,6 +26,7 @@ mod long_runs;
 mod memory;
 mod observation;
 mod old_meanings;
+mod outages;
 mod palette;
 mod pasted_commands;
 mod phrases;

@@ -269,7 +269,8 @@ mod tests {
         let found = compare(&["load c2"], &["load c2", "GET x", "GET x", "kill S1", "kill S2"]);
         assert_eq!(find_row(&found, "operations still waiting")[1], "1");
         assert_eq!(find_row(&found, "turns missed"), ["0", "10"]);
-        assert_eq!(find_row(&found, "longest without a write")[1], "1 s");
+        assert_eq!(find_row(&found, "outages"), ["0", "2"]);
+        assert_eq!(find_row(&found, "longest outage")[1], "500 ms");
         let [healthy, dead] = found.counts.map(|counts| {
             counts.clients[0].measure_latencies(TimeRange::up_to(Time(3_000_000))).percentile(99).unwrap()
         });

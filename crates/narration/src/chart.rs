@@ -1,13 +1,13 @@
 //! The clients' chart: a mark for each request, with the faults, outages and leaders that explain it.
 //!
 //! ```text
-//! No write got through for 3.5 s. 1 read was old.         the headline
+//! The cluster couldn't save twice, longest for 3.5 s. …   the headline
 //! From 0 s to 23 s: 222 answered, 1 refused, …            the summary
 //!          S1 crashed       split                         lanes, with the labels of the faults
 //!   1 s    ░░░░░░░░░░       ●━━━━━━━━                     the plot: a fault is a band, and a request a mark
 //! 100 ms ● ░● ● ● ●░░ ● ● ● ░░░░░░░░ ● ● ✕ ●
 //! missed   ||               ||||||||                      three strips
-//! outage   █ 0.6 s          ████████ 3.5 s: no majority
+//! outage   █ 0.2 s          ████████ 3.5 s: no majority
 //! leader S1  S4, term 2              S2, term 17
 //!        0 s        5 s        10 s        15 s           the axis
 //! ● answered  ✕ old or wrong                              the key
@@ -19,6 +19,7 @@ mod bands;
 mod canvas;
 mod key;
 mod marks;
+mod outages;
 mod scales;
 mod strips;
 #[cfg(test)]
@@ -32,7 +33,7 @@ use self::marks::Marks;
 use self::scales::LatencyScale;
 use crate::diagram::svg::Paint;
 use crate::diagram::{Area, Drawing};
-use crate::figures::clients::{ClientRecord, Request, Summary, TimeRange};
+use crate::figures::clients::{ClientRecord, Outage, Request, Summary, TimeRange};
 use crate::raft::{Micros, Time};
 use crate::words::language::phrase;
 use crate::words::span;
@@ -88,6 +89,13 @@ impl Options {
     }
 }
 
+/// What can be pressed in a chart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    Request(Request),
+    Outage(Outage),
+}
+
 /// A chart that has been drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
@@ -98,6 +106,8 @@ pub struct Chart {
     pub rows: (i32, i32),
     /// The position of each mark, and its request.
     targets: Vec<((i32, i32), Request)>,
+    /// The bar of each outage that is drawn.
+    bars: Vec<(Area, Outage)>,
 }
 
 impl Chart {
@@ -111,7 +121,8 @@ impl Chart {
         let left = margin + measure_row_names() + 6;
         let time = TimeScale::new(options.range, record.until(), left, width - margin - 6);
         let marks = Marks::collect(record, &summary, time);
-        let mut bands = bands::collect(record, time);
+        let outages = strips::choose_outages(record, summary.range, time);
+        let mut bands = bands::collect(record, &outages, time);
 
         let mut canvas = Canvas::new(paint);
         let text = Text::of(record, &summary, margin, width);
@@ -141,7 +152,7 @@ impl Chart {
         bands.draw(&mut canvas, head, plot.top, bottom - strips::LEADERS_HEIGHT);
         heights.draw(&mut canvas);
         let targets = marks.draw(&mut canvas, time, heights, options.picked);
-        strips::draw(&mut canvas, record, &summary, time, plot.bottom());
+        let bars = strips::draw(&mut canvas, record, &summary, &outages, time, plot.bottom());
         time.draw(&mut canvas, bottom, width);
         if let Some(playhead) = options.playhead.filter(|at| time.range.from <= *at && *at < summary.range.to)
         {
@@ -152,11 +163,21 @@ impl Chart {
         let key_top = if is_summary_above { axis_end } else { text.draw_summary(&mut canvas, axis_end) };
         key.draw(&mut canvas, margin, key_top);
         let drawing = canvas.finish(width, key_top + key.height());
-        Chart { drawing, summary, time, rows: (plot.top, axis_end), targets }
+        Chart { drawing, summary, time, rows: (plot.top, axis_end), targets, bars }
+    }
+
+    /// Returns the outage or the request at a point; `None` if neither is near.
+    pub fn find_target(&self, x: i32, y: i32) -> Option<Target> {
+        let distance = |bar: &Area| (bar.left - x).max(x - bar.right());
+        let is_near =
+            |bar: &Area| (bar.top - 4..bar.bottom() + 4).contains(&y) && distance(bar) <= MAX_PRESS_DISTANCE;
+        let bar = self.bars.iter().filter(|(bar, _)| is_near(bar)).min_by_key(|(bar, _)| distance(bar));
+        bar.map(|(_, outage)| Target::Outage(*outage))
+            .or_else(|| self.find_request(x, y).map(Target::Request))
     }
 
     /// Returns the request whose mark is nearest to a point; `None` if no mark is near. A failure wins over a fine answer.
-    pub fn find_request(&self, x: i32, y: i32) -> Option<Request> {
+    fn find_request(&self, x: i32, y: i32) -> Option<Request> {
         let distance = |(mark_x, mark_y): (i32, i32)| (mark_x - x).abs().max((mark_y - y).abs());
         let near = self.targets.iter().filter(|(point, _)| distance(*point) <= MAX_PRESS_DISTANCE);
         let nearest =
@@ -194,9 +215,11 @@ impl Text {
 
     fn of(record: &ClientRecord, summary: &Summary, margin: i32, width: i32) -> Text {
         let headline_font = if width < MIN_ROOMY_WIDTH { 14 } else { 18 };
+        // A saved picture may be shown in a wider typeface, which would cut off the end of a full line.
+        let spare = if width < MIN_ROOMY_WIDTH { 0 } else { width / 20 };
         let width = width - 2 * margin;
         Text {
-            headline: canvas::wrap(&words::write_headline(record, summary), headline_font, width),
+            headline: canvas::wrap(&words::write_headline(record, summary), headline_font, width - spare),
             headline_font,
             // Widths are estimated for bold letters.
             summary: canvas::wrap(

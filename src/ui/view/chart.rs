@@ -1,5 +1,5 @@
 //! The clients' chart, shown instead of the ring. `crate::chart` draws it, and this module adds the pointer: a drag chooses a
-//! range, and a press goes to a request.
+//! range, and a press goes to a request or an outage.
 
 pub(crate) mod pair;
 pub(crate) mod range;
@@ -9,10 +9,10 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::chart::{Chart, Height, Options, words};
+use crate::chart::{Chart, Height, Options, Target, words};
 use crate::diagram::Drawing;
 use crate::diagram::svg::Paint;
-use crate::figures::clients::{ClientRecord, Request, TimeRange};
+use crate::figures::clients::{ClientRecord, TimeRange};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::model::action::{Action, ToolAction};
@@ -30,6 +30,8 @@ use crate::words::language::phrase;
 
 /// A pointer that moves further than this many pixels drags, and doesn't press.
 const MIN_DRAG: i32 = 8;
+/// How far above the pointer the text about an outage begins, in pixels.
+const OUTAGE_TIP_RISE: i32 = 90;
 /// The size at which the chart looks best. With more room, it is enlarged.
 const NATURAL_SIZE: (f64, f64) = (1_150.0, 470.0);
 /// How much larger the chart is for a class, if it has the room.
@@ -57,7 +59,7 @@ impl PartialEq for SharedScene {
 #[derive(Clone, Copy, PartialEq)]
 enum Pointer {
     Away,
-    Over(Request, (i32, i32)),
+    Over(Target, (i32, i32)),
     Down { from: i32, to: i32 },
 }
 
@@ -163,10 +165,14 @@ fn follow_pointer(
         }
         ("pointermove", Pointer::Down { from, .. }) => (Pointer::Down { from, to: x }, None),
         ("pointermove", _) => {
-            (chart.find_request(x, y).map_or(Pointer::Away, |request| Pointer::Over(request, (x, y))), None)
+            (chart.find_target(x, y).map_or(Pointer::Away, |target| Pointer::Over(target, (x, y))), None)
         }
         ("pointerup", Pointer::Down { from, .. }) if (x - from).abs() < MIN_DRAG => {
-            (Pointer::Away, chart.find_request(x, y).map(ChartAction::Pick))
+            let action = chart.find_target(x, y).map(|target| match target {
+                Target::Request(request) => ChartAction::Pick(request),
+                Target::Outage(outage) => ChartAction::PickOutage(outage),
+            });
+            (Pointer::Away, action)
         }
         ("pointerup", Pointer::Down { from, .. }) => (
             Pointer::Away,
@@ -199,13 +205,18 @@ fn draw_pointer(chart: &Chart, scene: &ChartScene, pointer: Pointer, scale: f64)
             ];
             html! { <Placed class="chart-brush" {pixels}><span>{ words::format_range(range).join(" – ") }</span></Placed> }
         }
-        Pointer::Over(request, (x, y)) => {
+        Pointer::Over(target, (x, y)) => {
+            let (text, top) = match target {
+                Target::Request(request) => (words::describe_request(&request, &scene.frame.cluster), y),
+                // Under the strip, the picture may have no room left.
+                Target::Outage(outage) => (words::describe_outage(&outage), (y - OUTAGE_TIP_RISE).max(0)),
+            };
             let side = if 2 * x < chart.drawing.width {
                 ("left", pixels(x + 14))
             } else {
                 ("right", pixels(chart.drawing.width - x + 14))
             };
-            html! { <Placed class="chart-tip" pixels={vec![side, ("top", pixels(y))]}>{ words::describe_request(&request, &scene.frame.cluster) }</Placed> }
+            html! { <Placed class="chart-tip" pixels={vec![side, ("top", pixels(top))]}>{ text }</Placed> }
         }
         Pointer::Away | Pointer::Down { .. } => Html::default(),
     }

@@ -32,7 +32,7 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
             if let Some(banner) = Banner::of(page) { { live::view(&banner, send) } }
             <div class="transport">
                 if let Some(page) = page.with_run() { { playback(&page, keep.is_none(), send) } }
-                <Dock {layout} {has_run} send={send.clone()} />
+                <Dock {layout} {has_run} offers_chart={page.offers_chart()} send={send.clone()} />
                 if let Some(keep) = &keep { { demo::what_if_buttons(keep, send) } }
                 if layout.surface == SurfaceKind::Embedded { { embed::full_page_link() } }
             </div>
@@ -76,12 +76,13 @@ fn caption_button(send: &Callback<Msg>) -> Html {
 struct Props {
     layout: Layout,
     has_run: bool,
+    offers_chart: bool,
     send: Callback<Msg>,
 }
 
 /// Draws the buttons at the bar's right end.
 #[component]
-fn Dock(Props { layout, has_run, send }: &Props) -> Html {
+fn Dock(Props { layout, has_run, offers_chart, send }: &Props) -> Html {
     let item = |class: &'static str, icon: OutlineIcon, name: &'static str, is_open: Option<bool>, msg| {
         html! {
             <ActionButton {class} is_pressed={is_open} {msg} send={send.clone()}>{ icon.view() }<span>{ name }</span></ActionButton>
@@ -93,11 +94,13 @@ fn Dock(Props { layout, has_run, send }: &Props) -> Html {
         item(class, icon, tool::name(it), Some(is_open), msg)
     };
     let has_run = *has_run;
+    let shows_chart = layout.picture == Picture::Chart;
     html! {
         <div class="dock">
-            if has_run && layout.picture == Picture::Chart {
-                { item("btn plain open-history", OutlineIcon::CHART, phrase!("clients_chart.short").text(), Some(true), Action::Tool(ToolAction::Toggle(Pane::Chart))) }
-            } else if has_run {
+            if has_run && (*offers_chart || shows_chart) {
+                { item("btn plain open-chart", OutlineIcon::CHART, phrase!("clients_chart.short").text(), Some(shows_chart), Action::Tool(ToolAction::Toggle(Pane::Chart))) }
+            }
+            if has_run && (*offers_chart || !shows_chart) {
                 { item("btn plain open-history", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Action::Tool(ToolAction::Toggle(Pane::History))) }
             }
             if has_run && layout.surface == SurfaceKind::Page {

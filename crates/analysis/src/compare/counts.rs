@@ -67,6 +67,7 @@ impl Counts {
         }
         let sum = |count: fn(&Summary) -> u64| summaries.iter().map(count).sum::<u64>().to_string();
         let format = |time: Option<Micros>| time.map_or("–".into(), words::span);
+        let outages = summaries.iter().filter_map(|it| it.longest_outage);
         let rows = [
             (phrase!("compare.row.answered"), sum(|it| it.answered)),
             (phrase!("compare.row.refused"), sum(|it| it.refused)),
@@ -74,13 +75,11 @@ impl Counts {
             (phrase!("compare.row.waiting"), sum(|it| it.waiting)),
             (phrase!("compare.row.missed"), sum(|it| it.missed)),
             (phrase!("compare.row.untrue"), sum(|it| it.old + it.wrong)),
-            (
-                phrase!("compare.row.gap"),
-                format(summaries.iter().filter_map(|it| it.longest_gap).map(TimeRange::length).max()),
-            ),
+            (phrase!("compare.row.outages"), sum(|it| it.outages as u64)),
+            (phrase!("compare.row.outage"), format(outages.map(|outage| outage.time.length()).max())),
             (phrase!("compare.row.median"), format(latencies.percentile(50).map(Micros))),
             (phrase!("compare.row.p99"), format(latencies.percentile(99).map(Micros))),
-            (phrase!("compare.row.slowest"), format(summaries.iter().filter_map(|it| it.slowest).max())),
+            (phrase!("compare.row.slowest"), format(summaries.iter().filter_map(Summary::slowest).max())),
             (phrase!("compare.row.not_run"), self.refused_statements.to_string()),
             (phrase!("compare.row.elections"), self.elections.to_string()),
             (phrase!("compare.row.term"), self.term.to_string()),

@@ -128,6 +128,9 @@ fn print_chart(text: &str, script: &Script, &Export { from, to, .. }: &Export) -
     if from.is_some_and(|from| from > end) {
         return Err(format!("{}, before --from", Refusal::EndsEarlier(end)));
     }
+    if to == Some(from.unwrap_or_default()) {
+        return Err("--to must be after --from, which is 0s by default".into());
+    }
     let range =
         from.or(to).map(|_| TimeRange { from: from.unwrap_or_default(), to: to.unwrap_or(end).min(end) });
     let chart = Chart::draw(&record, &Options::for_file(range), &Paint::print());

@@ -19,8 +19,9 @@ fn the_chart_counts_the_wait_in_the_page() {
         let output = raftarium(&[&["export", "--as", "chart"], range, &["-"]].concat(), run);
         String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
     };
-    assert!(export(&[]).contains("<title>No write got through for 10"), "{}", export(&[]));
-    assert!(export(&["--from", "2s", "--to", "5s"]).contains("From 2 s to 5 s: 0 answered"));
+    assert!(export(&[]).contains("<title>There was no outage. c1 waited longest, 10"), "{}", export(&[]));
+    assert!(export(&["--from", "2s", "--to", "5s"]).contains("From 2 s to 5 s: no requests"));
+    assert!(export(&["--from", "2s", "--to", "2s"]).contains("--to must be after --from"));
     assert!(export(&["--from", "20s"]).contains("the run ends at 12.000 s, before --from"));
 }
 

@@ -9,7 +9,7 @@ use super::canvas::{BOLD, Canvas, FONT, Taken, outline, width_of};
 use super::scales::TimeScale;
 use super::words;
 use crate::diagram::Area;
-use crate::figures::clients::{ClientRecord, Fault, FaultKind};
+use crate::figures::clients::{ClientRecord, Fault, FaultKind, Outage};
 use crate::store::shown::abridge;
 use crate::words::language::phrase;
 
@@ -29,6 +29,8 @@ struct Group {
     /// `None` for a statement that takes no time.
     fault: Option<Fault>,
     label: String,
+    /// Whether it starts a fault that comes and goes, and so explains the later groups.
+    starts_schedule: bool,
     bands: Vec<Edges>,
     /// The lane and the start of the label; `None` if there is no room for it.
     place: Option<(i32, i32)>,
@@ -46,10 +48,14 @@ pub(super) struct Bands {
     left: i32,
 }
 
-pub(super) fn collect(record: &ClientRecord, time: TimeScale) -> Bands {
+pub(super) fn collect(record: &ClientRecord, outages: &[Outage], time: TimeScale) -> Bands {
     let step = time.duration_of(1);
     let mut groups: Vec<Group> = Vec::new();
     for span in record.list_faults(time.range, step) {
+        // A fault that ends where the range begins isn't in it.
+        if span.time.to == time.range.from && span.time.to < record.until() {
+            continue;
+        }
         let edges = (time.x(span.time.from), time.x(span.time.to));
         span.what.iter().for_each(|fault| add_band(&mut groups, fault, edges));
     }
@@ -59,17 +65,15 @@ pub(super) fn collect(record: &ClientRecord, time: TimeScale) -> Bands {
     }
     for span in record.list_actions(time.range, step) {
         let x = time.x(span.time.from);
-        groups.push(Group {
-            fault: None,
-            label: words::name_action(&span.what),
-            bands: vec![(x, x)],
-            place: None,
-        });
+        let label = words::name_action(&span.what);
+        if groups.last().is_none_or(|last| last.label != label || last.bands != [(x, x)]) {
+            let starts_schedule = span.what.starts_schedule();
+            groups.push(Group { fault: None, label, starts_schedule, bands: vec![(x, x)], place: None });
+        }
     }
-    let outages = record.list_outages(time.range, step);
-    let outages = Vec::from_iter(outages.iter().map(|outage| (time.x(outage.from), time.x(outage.to))));
+    let outages = Vec::from_iter(outages.iter().map(|it| (time.x(it.time.from), time.x(it.time.to))));
     groups.sort_by_cached_key(|group| {
-        Reverse((measure_blame(group, &outages), group.edges().1 - group.edges().0))
+        Reverse((!group.starts_schedule, measure_blame(group, &outages), group.edges().1 - group.edges().0))
     });
     Bands { groups, left: time.left }
 }
@@ -93,6 +97,7 @@ fn add_band(groups: &mut Vec<Group>, fault: &Fault, (left, right): Edges) {
     groups.push(Group {
         fault: Some(fault.clone()),
         label: String::new(),
+        starts_schedule: false,
         bands: vec![(left, right)],
         place: None,
     });
@@ -168,10 +173,12 @@ impl Bands {
         self.groups.iter().filter(|group| group.place.is_none()).count()
     }
 
-    /// Puts the labels into at most `max_lanes` lanes that end at `right`. Returns the height of the lanes in use.
+    /// Puts the labels into at most `max_lanes` lanes that end at `right`, and the names of faults that come and go into one
+    /// more above them. Returns the height of the lanes in use.
     pub fn place_labels(&mut self, max_lanes: usize, right: i32) -> i32 {
-        let mut lanes = vec![Taken::default(); max_lanes];
+        let mut lanes = vec![Taken::default(); max_lanes + 1];
         let mut used = 0;
+        let mut top_lane = None;
         for group in &mut self.groups {
             let fits = |text: &str| width_of(text, FONT) <= right - self.left;
             group.label = abridge(&group.label, &fits).unwrap_or_default();
@@ -179,7 +186,12 @@ impl Bands {
             let (left, end) = group.edges();
             let start = left.min(right - width);
             let end = end.max(start + width + LABEL_GAP);
-            if let Some(lane) = lanes.iter().position(|lane| lane.is_free(start, end)) {
+            let mut allowed = 0..max_lanes;
+            if group.starts_schedule {
+                let lane = *top_lane.get_or_insert(used as usize);
+                allowed = lane..lane + 1;
+            }
+            if let Some(lane) = allowed.find(|lane| lanes[*lane].is_free(start, end)) {
                 lanes[lane].take(start, end);
                 group.place = Some((lane as i32, start));
                 used = used.max(lane as i32 + 1);

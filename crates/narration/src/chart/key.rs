@@ -100,7 +100,7 @@ fn list_signs(summary: &Summary, marks: &Marks, bands: &Bands) -> Vec<(Sign, Phr
         (summary.old + summary.wrong > 0, Sign::Mark(Shape::Untrue), phrase!("clients_chart.key.untrue")),
         (marks.has_lines, Sign::Line, phrase!("clients_chart.key.line")),
         (summary.missed > 0, Sign::Missed, phrase!("clients_chart.key.missed")),
-        (summary.outages > 0, Sign::Outage, phrase!("clients_chart.key.outage")),
+        (summary.outages > 0, Sign::Outage, phrase!("clients_chart.key.down")),
         (bands.has_faults() || unlabelled > 0, Sign::Band, band),
     ];
     signs.into_iter().filter(|(is_shown, ..)| *is_shown).map(|(_, sign, words)| (sign, words)).collect()

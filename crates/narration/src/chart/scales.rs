@@ -88,7 +88,7 @@ impl LatencyRange {
     pub fn of(summaries: &[Summary]) -> LatencyRange {
         let fastest =
             summaries.iter().filter_map(|summary| summary.fastest).min().map_or(u64::MAX, |took| took.0);
-        let slowest = summaries.iter().filter_map(|summary| summary.slowest).max().unwrap_or_default().0;
+        let slowest = summaries.iter().filter_map(Summary::slowest).max().unwrap_or_default().0;
         let low = 10_u64.pow(fastest.clamp(100, 10_000).ilog10());
         LatencyRange { low: Micros(low), high: Micros(round_up(slowest.max(1_000_000))) }
     }

@@ -1,43 +1,59 @@
 //! Draws the three strips under the plot: the turns that loads missed, the outages, and who led.
 
-use std::cmp::Reverse;
-
-use super::canvas::{BOLD, Canvas, FONT, Taken, outline, width_of};
+use super::canvas::{BOLD, Canvas, FONT, outline, width_of};
+use super::outages::list_labels;
 use super::scales::TimeScale;
-use super::words;
 use crate::diagram::Area;
-use crate::figures::clients::{ClientRecord, Leadership, Summary, TimeRange};
+use crate::figures::clients::{ClientRecord, Leadership, Outage, Summary, TimeRange};
 use crate::raft::Micros;
 use crate::story::colours::term_colours;
 use crate::words::language::phrase;
-use crate::words::span;
 
 const MISSED_HEIGHT: i32 = 17;
 const OUTAGES_HEIGHT: i32 = 22;
-/// The height of the line above the outages, which has the labels that don't fit into their bars.
-const LABELS_HEIGHT: i32 = 15;
 pub(super) const LEADERS_HEIGHT: i32 = 21;
 const BAR_HEIGHT: i32 = 18;
 /// The least distance between the ticks of two missed turns, in pixels.
 const MIN_TICK_DISTANCE: i32 = 3;
 /// Ticks that are closer than this are counted together.
 const MAX_COUNTED_DISTANCE: i32 = 30;
-const MAX_LABELLED_OUTAGES: usize = 24;
+/// The room between a label and the bar that it belongs to. It keeps three times that from any other bar.
+const LABEL_GAP: i32 = 4;
 
 /// Returns the height of all strips.
 pub(super) fn measure(summary: &Summary) -> i32 {
     let missed = if summary.missed > 0 { MISSED_HEIGHT } else { 0 };
-    let labels = if summary.outages > 0 { LABELS_HEIGHT } else { 0 };
-    missed + labels + OUTAGES_HEIGHT + LEADERS_HEIGHT
+    missed + OUTAGES_HEIGHT + LEADERS_HEIGHT
 }
 
-pub(super) fn draw(canvas: &mut Canvas, record: &ClientRecord, summary: &Summary, time: TimeScale, top: i32) {
+/// Returns the outages of a range that get a bar. Of those that begin at the same pixel, that is the longest.
+pub(super) fn choose_outages(record: &ClientRecord, range: TimeRange, time: TimeScale) -> Vec<Outage> {
+    let mut chosen: Vec<Outage> = Vec::new();
+    for outage in record.list_outages(range) {
+        match chosen.last_mut().filter(|last| time.x(last.time.from) == time.x(outage.time.from)) {
+            Some(last) if last.time.length() < outage.time.length() => *last = outage,
+            Some(_) => {}
+            None => chosen.push(outage),
+        }
+    }
+    chosen
+}
+
+/// Draws the strips, and returns the bars of the outages.
+pub(super) fn draw(
+    canvas: &mut Canvas,
+    record: &ClientRecord,
+    summary: &Summary,
+    outages: &[Outage],
+    time: TimeScale,
+    top: i32,
+) -> Vec<(Area, Outage)> {
     let bottom = top + measure(summary);
     if summary.missed > 0 {
         draw_missed(canvas, record, time, top);
     }
-    draw_outages(canvas, record, time, bottom - LEADERS_HEIGHT - OUTAGES_HEIGHT + 2);
     draw_leaders(canvas, record, time, bottom - LEADERS_HEIGHT + 2);
+    draw_outages(canvas, outages, summary.range, time, bottom - LEADERS_HEIGHT - OUTAGES_HEIGHT + 2)
 }
 
 pub(super) fn look_of_ticks(grey: &str) -> String {
@@ -70,58 +86,52 @@ fn draw_missed(canvas: &mut Canvas, record: &ClientRecord, time: TimeScale, top:
     }
 }
 
-fn draw_outages(canvas: &mut Canvas, record: &ClientRecord, time: TimeScale, top: i32) {
+/// Draws a bar for each outage, with the longest label that fits into the bar or before the next one.
+fn draw_outages(
+    canvas: &mut Canvas,
+    outages: &[Outage],
+    range: TimeRange,
+    time: TimeScale,
+    top: i32,
+) -> Vec<(Area, Outage)> {
     let baseline = top + 13;
     canvas.row_name(time.left, baseline, phrase!("clients_chart.row.outage").text());
-    let line = format!("M{} {}.5H{}", time.left, top + BAR_HEIGHT / 2, time.x(record.until()));
-    canvas.path(&line, &format!(r#"stroke="{}""#, canvas.paint.faint));
-    let mut outages = record.list_outages(time.range, time.duration_of(1));
-    let area_of = |outage: &TimeRange| {
-        let left = time.x(outage.from);
-        Area { left, top, width: (time.x(outage.to) - left - 1).max(2), height: BAR_HEIGHT }
-    };
-    let mut bars = String::from_iter(outages.iter().map(area_of).map(outline));
-    let mut taken = Taken::default();
-    let mut labels = Vec::new();
-    outages.sort_by_key(|outage| Reverse(outage.length()));
-    for outage in outages.iter().take(MAX_LABELLED_OUTAGES) {
-        let bar = area_of(outage);
-        for label in list_outage_labels(record, *outage) {
-            let width = width_of(&label, FONT) + 6;
-            let left = bar.left.min(time.right + 6 - width);
-            if width <= bar.width {
-                labels.push(((bar.left + 4, baseline), label, canvas.paint.surface));
-                break;
-            } else if left >= 0 && taken.is_free(left, left + width) {
-                // A pole ties the label to its bar.
-                let height = if left == bar.left { LABELS_HEIGHT - 1 } else { 2 };
-                bars += &outline(Area { left: bar.left, top: top - height, width: 1, height });
-                taken.take(left, left + width);
-                labels.push(((left + 4, top - 4), label, canvas.paint.ink));
-                break;
-            }
+    if outages.is_empty() {
+        let line = format!("M{} {}.5H{}", time.left, top + BAR_HEIGHT / 2, time.x(range.to));
+        canvas.path(&line, &format!(r#"stroke="{}""#, canvas.paint.faint));
+    }
+    let bars = Vec::from_iter(outages.iter().map(|outage| {
+        let left = time.x(outage.time.from);
+        (Area { left, top, width: (time.x(outage.time.to) - left - 1).max(2), height: BAR_HEIGHT }, *outage)
+    }));
+    let steps = String::from_iter(bars.iter().map(|(bar, _)| outline(*bar)));
+    canvas.path(&steps, &format!(r#"fill="{}""#, canvas.paint.ink));
+    let mut free_from = time.left;
+    for (nth, (bar, outage)) in bars.iter().enumerate() {
+        let next = bars.get(nth + 1).map(|(next, _)| next.left - 3 * LABEL_GAP);
+        let room_after = next.unwrap_or(time.right + 6) - bar.right();
+        // Only the last bar may have its label at its left, where it could otherwise be taken for the previous bar's.
+        let room_before = if next.is_none() { bar.left - free_from } else { 0 };
+        let room = room_after.max(room_before).max(bar.width - LABEL_GAP) - LABEL_GAP;
+        free_from = bar.right() + 6 * LABEL_GAP;
+        if room < 2 * FONT {
+            continue;
+        }
+        let Some(label) = list_labels(outage, range).into_iter().find(|it| width_of(it, FONT) <= room) else {
+            continue;
+        };
+        let width = width_of(&label, FONT) + LABEL_GAP;
+        if width + LABEL_GAP <= bar.width {
+            canvas.text((bar.left + LABEL_GAP, baseline), &label, canvas.paint.surface, BOLD);
+        } else if width <= room_after {
+            canvas.text((bar.right() + LABEL_GAP, baseline), &label, canvas.paint.ink, BOLD);
+            free_from += width;
+        } else {
+            let look = format!(r#"{BOLD} text-anchor="end""#);
+            canvas.text((bar.left - LABEL_GAP, baseline), &label, canvas.paint.ink, &look);
         }
     }
-    canvas.path(&bars, &format!(r#"fill="{}""#, canvas.paint.ink));
-    labels.into_iter().for_each(|(point, label, colour)| canvas.text(point, &label, colour, BOLD));
-}
-
-/// Returns the labels of an outage, from long to short.
-fn list_outage_labels(record: &ClientRecord, outage: TimeRange) -> Vec<String> {
-    let length = span(outage.length());
-    let label = match record.find_obstacle(outage) {
-        // A client may go on waiting long after the cluster has recovered.
-        Some((obstacle, part)) if 5 * part.0 < 4 * outage.length().0 => {
-            let why = words::name_obstacle(obstacle);
-            phrase!("clients_chart.outage.why.part", span = &length, why = why, part = span(part))
-        }
-        Some((obstacle, _)) => {
-            phrase!("clients_chart.outage.why", span = &length, why = words::name_obstacle(obstacle))
-        }
-        // A write that is sent to the smaller side of a split fails, although the cluster could save it.
-        None => phrase!("clients_chart.outage.despite_leader", span = &length),
-    };
-    vec![label.to_string(), length]
+    bars
 }
 
 fn draw_leaders(canvas: &mut Canvas, record: &ClientRecord, time: TimeScale, top: i32) {
@@ -129,7 +139,8 @@ fn draw_leaders(canvas: &mut Canvas, record: &ClientRecord, time: TimeScale, top
     for reign in record.list_leaders(time.range, time.duration_of(1)) {
         let Leadership { server, term, has_majority } = reign.what;
         let left = time.x(reign.time.from);
-        let bar = Area { left, top, width: (time.x(reign.time.to) - left).max(1), height: BAR_HEIGHT };
+        // A gap parts two terms that have the same colour.
+        let bar = Area { left, top, width: (time.x(reign.time.to) - left - 1).max(1), height: BAR_HEIGHT };
         let (fill, ink) = term_colours(term);
         let (opacity, ink, long) = match has_majority {
             true => ("1", ink, phrase!("clients_chart.leader", s = server, term = term)),

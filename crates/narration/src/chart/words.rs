@@ -1,11 +1,15 @@
 //! Puts what the clients saw into words: the chart's headline, its summary, its labels, and the rows of its table.
 
+pub use super::outages::describe_outage;
+
+use super::outages;
 use crate::facts::ClockState;
-use crate::figures::clients::{
-    ClientRecord, Ending, Fault, FaultKind, Flaw, Obstacle, Request, Summary, TimeRange,
-};
+use crate::figures::clients::{ClientRecord, Ending, Fault, FaultKind, Flaw, Request, Summary, TimeRange};
 use crate::raft::{Micros, ServerId, Time};
+use crate::script::presets::{LIKE_ETCD, Preset};
+use crate::script::settings;
 use crate::sim::cluster::Cluster;
+use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::Statement;
 use crate::sim::statement::{DiskFault, Party};
 use crate::words::language::{Phrase, Slot, phrase};
@@ -31,13 +35,9 @@ pub fn format_range(range: TimeRange) -> [String; 2] {
     [range.from, range.to].map(|at| format_seconds(at, step))
 }
 
-/// Says whether writes stopped, and whether an answer was untrue.
+/// Says whether the cluster couldn't save, who waited longest, and whether an answer was untrue.
 pub fn write_headline(record: &ClientRecord, summary: &Summary) -> String {
-    let writes = match summary.longest_outage {
-        Some(outage) => describe_outage(record, summary, outage),
-        None if summary.requests() == 0 => return phrase!("clients_chart.no_requests").to_string(),
-        None => phrase!("clients_chart.no_outage"),
-    };
+    let wait = summary.longest_wait.map(|request| outages::describe_longest_wait(record, &request));
     let answers = match (summary.old, summary.wrong) {
         (0, 0) if summary.maybe_old > 0 => {
             Some(phrase!("clients_chart.answers.maybe_old", n = summary.maybe_old))
@@ -47,71 +47,55 @@ pub fn write_headline(record: &ClientRecord, summary: &Summary) -> String {
         (0, n) => Some(phrase!("clients_chart.answers.wrong", n = n)),
         (old, wrong) => Some(phrase!("clients_chart.answers.untrue", n = old + wrong)),
     };
-    let is_still_down = summary.outages > 1 && summary.range.to >= record.until() && record.is_down();
-    let still_down = is_still_down.then(|| phrase!("clients_chart.outage.last_open"));
-    join_sentences([writes].into_iter().chain(still_down).chain(answers))
+    join_sentences(outages::sum_up(record, summary).into_iter().chain(wait).chain(answers))
 }
 
-fn describe_outage(record: &ClientRecord, summary: &Summary, outage: TimeRange) -> Phrase {
-    let length = span(outage.length());
-    let step = Micros((outage.length().0 / 2).min(100_000));
-    let from = format_seconds(outage.from, step);
-    let to = format_seconds(outage.to, step);
-    match summary.outages {
-        1 if outage.to == record.until() && record.is_down() => {
-            phrase!("clients_chart.outage.open", span = length, from = from)
-        }
-        1 => phrase!("clients_chart.outage.one", span = length, from = from, to = to),
-        n => phrase!("clients_chart.outage.many", n = n, span = length, from = from, to = to),
-    }
-}
-
-/// Sums up a range in one sentence. More follow if a load is too fast, or a rule was off.
+/// Counts the requests of a range in one sentence. More follow if a client or a load is to blame, or a rule was off.
 pub fn write_summary(record: &ClientRecord, summary: &Summary) -> String {
     let [from, to] = format_range(summary.range);
-    let mut counts = vec![
-        phrase!("clients_chart.count.answered", n = summary.answered),
-        phrase!("clients_chart.count.refused", n = summary.refused),
-        phrase!("clients_chart.count.unknown", n = summary.unknown),
-    ];
-    counts.extend((summary.waiting > 0).then(|| phrase!("clients_chart.count.waiting", n = summary.waiting)));
-    counts.push(phrase!("clients_chart.count.missed", n = summary.missed));
-    let untrue = summary.old + summary.wrong;
-    let counts = Slot::list(counts);
-    let sentence = match summary.longest_gap {
-        Some(gap) => phrase!(
-            "clients_chart.summary",
-            from = from,
-            to = to,
-            counts = counts,
-            n = untrue,
-            span = span(gap.length())
-        ),
-        None => phrase!("clients_chart.summary.no_gap", from = from, to = to, counts = counts, n = untrue),
-    };
+    let sentence =
+        phrase!("clients_chart.counts", from = from, to = to, counts = Slot::list(list_counts(summary)));
+    let retry = summary.longest_wait.and_then(|request| outages::advise_quick_retry(record, &request));
     let rate = match summary.missed_by_rate {
         0 => None,
         n if n == summary.missed => Some(phrase!("clients_chart.rate.all")),
         n => Some(phrase!("clients_chart.rate.some", n = n)),
     };
     let rules = name_rules_off(record.rules()).map(|rules| phrase!("clients_chart.rules", rules = rules));
-    join_sentences([sentence].into_iter().chain(rate).chain(rules))
+    join_sentences([sentence].into_iter().chain(retry).chain(rate).chain(rules))
 }
 
-pub(super) fn name_obstacle(obstacle: Obstacle) -> Phrase {
-    match obstacle {
-        Obstacle::NoMajority => phrase!("clients_chart.why.no_majority"),
-        Obstacle::NoLeader => phrase!("clients_chart.why.no_leader"),
-        Obstacle::Handover => phrase!("clients_chart.why.handover"),
-        Obstacle::StuckLeader => phrase!("clients_chart.why.stuck"),
-    }
-}
-
-/// Names a statement that disturbs a cluster for a moment.
+/// Names a statement that disturbs a cluster for a moment, or starts a fault that comes and goes.
 pub(super) fn name_action(statement: &Statement) -> String {
-    match statement {
-        Statement::Transfer { to, .. } => phrase!("clients_chart.handover", s = *to).to_string(),
-        other => other.to_string(),
+    if let Statement::Transfer { to, .. } = statement {
+        return phrase!("clients_chart.handover", s = *to).to_string();
+    }
+    name_choice(statement).unwrap_or_else(|| statement.to_string())
+}
+
+/// Returns the name under which the page offers a fault or a group of settings; `None` for any other statement.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn name_choice(statement: &Statement) -> Option<String> {
+    let name = match statement {
+        Statement::Set(settings) => return name_settings(settings),
+        Statement::RollingRestart(Some(restart)) if restart.hands_over => phrase!("compare.restart.handover"),
+        Statement::RollingRestart(Some(_)) => phrase!("compare.restart.plain"),
+        Statement::RandomFaults(Some(_)) => phrase!("schedule.random"),
+        Statement::Flap(..) => phrase!("schedule.flap"),
+        _ => return None,
+    };
+    Some(name.to_string())
+}
+
+/// Names a preset, *Like etcd*, or the defaults of all that *Like etcd* sets; `None` for other settings.
+pub fn name_settings(settings: &[Setting]) -> Option<String> {
+    let defaults = settings::all(&Settings::default());
+    if settings == LIKE_ETCD {
+        Some(phrase!("etcd.like").to_string())
+    } else if settings.len() == LIKE_ETCD.len() && settings.iter().all(|it| defaults.contains(it)) {
+        Some(phrase!("etcd.normal").to_string())
+    } else {
+        Preset::with_settings(settings).map(Preset::name)
     }
 }
 
@@ -152,6 +136,7 @@ pub(super) fn name_fault(Fault { kind, leader }: &Fault) -> String {
         FaultKind::Clock(id, ClockState::Slow | ClockState::Normal) => {
             phrase!("clients_chart.fault.clock.slow", s = name((*id).into()))
         }
+        FaultKind::Loss(share) if share.0 >= 1_000_000 => phrase!("clients_chart.fault.total_loss"),
         FaultKind::Loss(share) => phrase!("clients_chart.fault.loss", percent = share.0.div_ceil(10_000)),
         FaultKind::SlowNetwork(latency) => phrase!("clients_chart.fault.slow_network", span = span(*latency)),
         FaultKind::SlowLinks(links) => match links[..] {
@@ -238,20 +223,14 @@ pub fn describe_request(request: &Request, cluster: &Cluster) -> String {
     join_sentences([entered, ending].into_iter().chain(flaw).chain(missed))
 }
 
-/// Names the faults during a request, and any outage that held it up; empty if there were none.
+/// Says what a request has waited for, and names the outages and faults during it; empty if all was as usual.
 pub fn describe_circumstances(record: &ClientRecord, request: &Request) -> String {
+    let mut sentences = outages::explain_wait(record, request);
     let faults = list_faults(record, request.time());
-    let faults =
-        (!faults.is_empty()).then(|| phrase!("clients_chart.request.faults", faults = faults.join("; ")));
-    let outages = record.list_outages(request.time(), Micros(request.took.0 / TABLE_ROWS));
-    let outage = outages.into_iter().max_by_key(|outage| outage.length()).map(|outage| {
-        let length = span(outage.length());
-        match record.find_obstacle(outage).map(|(why, _)| why) {
-            Some(why) => phrase!("clients_chart.request.outage.why", span = length, why = name_obstacle(why)),
-            None => phrase!("clients_chart.request.outage", span = length),
-        }
-    });
-    join_sentences(faults.into_iter().chain(outage))
+    if !faults.is_empty() {
+        sentences.push(phrase!("clients_chart.request.faults", faults = faults.join("; ")).to_string());
+    }
+    join_sentences(sentences)
 }
 
 /// Names the first few faults and disturbing statements in a range.
@@ -263,7 +242,7 @@ fn list_faults(record: &ClientRecord, range: TimeRange) -> Vec<String> {
     let faults =
         spans.iter().filter(|span| is_inside(span.time)).flat_map(|span| span.what.iter()).map(name_fault);
     let mut names = Vec::new();
-    for name in faults.chain(actions.iter().map(|action| action.what.to_string())) {
+    for name in faults.chain(actions.iter().map(|action| name_action(&action.what))) {
         if !names.contains(&name) {
             if names.len() == MAX_LISTED_FAULTS {
                 names.push("…".into());
@@ -289,46 +268,43 @@ pub fn write_table(record: &ClientRecord, range: TimeRange) -> Vec<[String; 3]> 
         let next = Time((from.0 / step + 1) * step);
         let period = TimeRange { from, to: if next < range.to { Time(next.0 - 1) } else { range.to } };
         let start = format_seconds(from, Micros::millis(1));
-        rows.push([
-            start,
-            list_counts(&record.summarize(period)).join("\n"),
-            describe_period(record, period).join("\n"),
-        ]);
+        let summary = record.summarize(period);
+        let mut counts = list_counts(&summary);
+        let slowest = summary.slowest().filter(|took| took.0 > 0);
+        counts.extend(slowest.map(|took| phrase!("clients_chart.count.slowest", span = span(took))));
+        let counts = Vec::from_iter(counts.iter().map(Phrase::to_string));
+        let mut events = list_faults(record, period);
+        events.extend(outages::list_for_row(record, TimeRange { from, to: next.min(range.to) }, range));
+        events.push(name_leaders(record, period).to_string());
+        rows.push([start, counts.join("\n"), events.join("\n")]);
         from = next;
     }
     rows
 }
 
-fn list_counts(summary: &Summary) -> Vec<String> {
+/// Lists the counts that aren't zero.
+fn list_counts(summary: &Summary) -> Vec<Phrase> {
     let untrue = summary.old + summary.wrong;
     let counts = [
-        (true, phrase!("clients_chart.count.answered", n = summary.answered)),
+        (summary.answered > 0, phrase!("clients_chart.count.answered", n = summary.answered)),
         (summary.refused > 0, phrase!("clients_chart.count.refused", n = summary.refused)),
         (summary.unknown > 0, phrase!("clients_chart.count.unknown", n = summary.unknown)),
         (summary.waiting > 0, phrase!("clients_chart.count.waiting", n = summary.waiting)),
         (summary.missed > 0, phrase!("clients_chart.count.missed", n = summary.missed)),
         (untrue > 0, phrase!("clients_chart.count.untrue", n = untrue)),
         (summary.maybe_old > 0, phrase!("clients_chart.count.maybe_old", n = summary.maybe_old)),
-        (
-            summary.slowest.is_some(),
-            phrase!("clients_chart.count.slowest", span = span(summary.slowest.unwrap_or_default())),
-        ),
+        (summary.requests() + summary.missed == 0, phrase!("clients_chart.count.none")),
     ];
-    counts.into_iter().filter(|(is_shown, _)| *is_shown).map(|(_, count)| count.to_string()).collect()
+    counts.into_iter().filter(|(is_shown, _)| *is_shown).map(|(_, count)| count).collect()
 }
 
-fn describe_period(record: &ClientRecord, period: TimeRange) -> Vec<String> {
-    let step = Micros(period.length().0 / 50);
-    let mut lines = list_faults(record, period);
-    if let Some(outage) = record.list_outages(period, step).into_iter().max_by_key(|outage| outage.length()) {
-        lines.push(phrase!("clients_chart.table.outage", span = span(outage.length())).to_string());
-    }
-    let mut leaders = Vec::from_iter(record.list_leaders(period, step).iter().map(|reign| reign.what.server));
+fn name_leaders(record: &ClientRecord, period: TimeRange) -> Phrase {
+    let reigns = record.list_leaders(period, Micros(period.length().0 / 50));
+    let mut leaders = Vec::from_iter(reigns.iter().map(|reign| reign.what.server));
     leaders.dedup();
     leaders.truncate(MAX_NAMED);
-    lines.push(match leaders.len() {
-        0 => phrase!("clients_chart.why.no_leader").to_string(),
-        _ => phrase!("clients_chart.table.leaders", servers = Slot::list(leaders)).to_string(),
-    });
-    lines
+    match leaders.len() {
+        0 => phrase!("clients_chart.table.no_leader"),
+        _ => phrase!("clients_chart.table.leaders", servers = Slot::list(leaders)),
+    }
 }

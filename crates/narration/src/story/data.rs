@@ -20,6 +20,7 @@ use crate::sim::machine::Machine;
 use crate::store::{self, Bytes, Command, Contents, Record, Store, shown};
 use crate::words::language::{Phrase, Slot, phrase};
 pub use countdown::describe_countdown;
+pub(super) use countdown::round_up;
 use difference::Excerpt;
 
 /// The number of entries at the end of the log that are read for recent keys and for writes that aren't applied.
@@ -471,6 +472,9 @@ fn lines_of(
             // An old value only waits for its servers to catch up.
             false => phrase!("data.time_up"),
         });
+        let is_counting = matches!(countdown, Some(TimeLeft::Until(_)));
+        let stall = is_counting.then(|| crate::facts::find_stalled_log_time(cluster)).flatten();
+        let stall = stall.map(|(_, lead)| phrase!("data.log_time", span = round_up(lead)));
         let mut value = record.map(|record| print(&record.value, MAX_VALUE_LETTERS[usize::from(is_opened)]));
         let mut lack = None;
         if let Some(record) = record.filter(|_| values.len() > 1 && !is_opened) {
@@ -479,7 +483,7 @@ fn lines_of(
             lack = (!lacking.is_empty()).then(|| phrase!("data.without", names = Slot::list(&lacking)));
         }
         let remark: Vec<String> =
-            [lack, age, wait, kind, time].iter().flatten().map(Phrase::to_string).collect();
+            [lack, age, wait, kind, time, stall].iter().flatten().map(Phrase::to_string).collect();
         DataLine { key: key.to_vec(), value, remark: remark.join(", "), is_old: nth > 0, holders, countdown }
     };
     versions

@@ -2,6 +2,7 @@
 
 use super::action::Action;
 use super::answers::describe_obstacle;
+use super::data::round_up;
 use super::headline::last_loser;
 use super::health::describe_doubt;
 use super::news;
@@ -157,7 +158,15 @@ pub fn diagnose(cluster: &Cluster, violations: &[Violation], events: &[Event]) -
         .or_else(|| explain_late_message(events).map(Diagnosis::from))
         .or_else(|| explain_doubt(cluster, &scene))
         .or_else(|| stalls::explain_client_timeout(cluster).map(Diagnosis::from))
+        .or_else(|| explain_stalled_log_time(cluster).map(Diagnosis::from))
         .or_else(|| explain_refused_votes(cluster, &scene, events).map(Diagnosis::from))
+}
+
+/// Explains why keys outlive their time to live, if the log's time is ahead of the leader's clock.
+fn explain_stalled_log_time(cluster: &Cluster) -> Option<Reason> {
+    let (leader, lead) = facts::find_stalled_log_time(cluster)?;
+    let cause = phrase!("cause.log_time", span = round_up(lead), s = leader);
+    Some(without_advice(&cause, &phrase!("follows.log_time", s = leader)))
 }
 
 /// Explains why the leader doesn't commit the next entry, if a majority has it, but it is from an older term.

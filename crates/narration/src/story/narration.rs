@@ -46,6 +46,7 @@ pub fn narrate(cluster: &Cluster) -> Narration {
 
 /// Describes this moment without the harm that was done before it.
 pub(super) fn narrate_present(cluster: &Cluster) -> Narration {
+    let cluster = &*cluster.with_total_loss_as_cuts();
     let scene = Scene::of(cluster);
     let (verdict, meaning) = describe_health(cluster, &scene);
     Narration {

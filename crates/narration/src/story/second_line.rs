@@ -1,5 +1,7 @@
 //! Chooses the one quiet line under the headline. It gives a reason, and repeats neither the headline nor the picture.
 
+use std::borrow::Cow;
+
 use super::card::Card;
 use super::health::{describe_hidden_trouble, describe_majority};
 use super::narration::{Narration, narrate_present};
@@ -69,7 +71,12 @@ fn describe_trouble(cluster: &Cluster, narration: &Narration) -> Option<String> 
     if narrate_present(cluster).verdict != narration.verdict {
         return Some(narration.meaning.clone());
     }
-    let (verdict, meaning) = describe_hidden_trouble(cluster, &Scene::of(cluster))?;
+    let as_cut = cluster.with_total_loss_as_cuts();
+    // The picture draws no wall for a link that loses every message.
+    let is_unseen = matches!(as_cut, Cow::Owned(_));
+    let Some((verdict, meaning)) = describe_hidden_trouble(&as_cut, &Scene::of(&as_cut)) else {
+        return is_unseen.then(|| join_sentences([&narration.verdict, &narration.meaning]));
+    };
     Some(join_sentences([verdict, meaning]))
 }
 

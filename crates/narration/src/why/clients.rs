@@ -1,9 +1,9 @@
 //! Explains why a client is still waiting for its answer, or was turned away.
 
-use super::elections;
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::majority::{explain_cluster, explain_leader};
-use crate::facts::{Connection, DiskState, ProcessState, Refusal, Reply, Trace, WriteState};
+use super::{elections, stalls};
+use crate::facts::{Connection, DiskState, ProcessState, Refusal, Reply, Trace, WriteState, running_server};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::client::Call;
@@ -16,6 +16,13 @@ use crate::words::language::{Phrase, Slot, phrase};
 /// Explains why a client waits; `None` if it has no open request, or nothing is holding it up.
 pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Option<Explanation> {
     let call = cluster.clients.get(&id)?.open.as_ref()?;
+    let leads = running_server(cluster, call.asked).is_some_and(|server| server.is_leader());
+    stalls::explain_as_cuts(cluster, &|cluster| explain_fault(cluster, id, call))
+        .or_else(|| (!leads).then(|| elections::explain(cluster, events))?)
+}
+
+/// Explains the fault that holds a call up; `None` if there is none.
+fn explain_fault(cluster: &Cluster, id: ClientId, call: &Call) -> Option<Explanation> {
     let asked = call.asked;
     let leader = cluster.leader().filter(|leader| call.operation.at.is_none_or(|named| named == *leader));
     if let Some(explanation) = leader.and_then(|leader| explain_cut_from_leader(cluster, id, leader)) {
@@ -28,9 +35,7 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Opti
     if leads {
         return explain_leader(cluster, asked).or_else(|| explain_disk(cluster, asked));
     }
-    explain_cluster(cluster)
-        .or_else(|| explain_isolated_server(cluster, id, asked))
-        .or_else(|| elections::explain(cluster, events))
+    explain_cluster(cluster).or_else(|| explain_isolated_server(cluster, id, asked))
 }
 
 /// Explains that no server can help a client whose link with the leader is cut; `None` if that link works.

@@ -111,7 +111,7 @@ pub fn explain_main_problem(
 pub(crate) fn explain_outage(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
     let outages = [
         explain_total_loss(cluster),
-        majority::explain_cluster(cluster),
+        stalls::explain_as_cuts(cluster, &majority::explain_cluster),
         cluster.leader().and_then(|leader| clients::explain_disk(cluster, leader)),
         elections::explain_late_votes(cluster, events),
     ];
@@ -151,6 +151,7 @@ pub(super) fn explain(
     subject: Subject,
 ) -> Option<Explanation> {
     let missing_entry = |id| stalls::explain_missing_entry(cluster).filter(|_| cluster.leader() == Some(id));
+    let explain_leader = |id| stalls::explain_as_cuts(cluster, &|it| majority::explain_leader(it, id));
     match subject {
         Subject::Event(id) => {
             let broken = violations.iter().find(|violation| violation.event == id);
@@ -158,18 +159,16 @@ pub(super) fn explain(
             broken.or_else(|| elections::explain_event(cluster, events, find(events, id)?))
         }
         Subject::Role(id) | Subject::Commit(id) => explain_total_loss(cluster)
-            .or_else(|| majority::explain_leader(cluster, id))
+            .or_else(|| explain_leader(id))
             .or_else(|| missing_entry(id))
-            .or_else(|| majority::explain_outdated_hubs(cluster))
+            .or_else(|| stalls::explain_as_cuts(cluster, &majority::explain_outdated_hubs))
             .or_else(|| elections::explain(cluster, events)),
         Subject::Entry(id, index) => {
             let server = &cluster.machines.get(&id)?.host.as_ref()?.server;
             if index <= server.commit_index {
                 return None;
             }
-            majority::explain_leader(cluster, id)
-                .or_else(|| clients::explain_disk(cluster, id))
-                .or_else(|| missing_entry(id))
+            explain_leader(id).or_else(|| clients::explain_disk(cluster, id)).or_else(|| missing_entry(id))
         }
         Subject::Client(id) => {
             let call = cluster.clients.get(&id)?.latest()?;

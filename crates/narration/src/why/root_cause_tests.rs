@@ -88,6 +88,19 @@ fn ids(ids: &[u16]) -> Vec<ServerId> {
 }
 
 #[test]
+fn links_that_lose_every_message_are_explained_as_cuts() {
+    let run = |fault: &str| {
+        let faults = ["S1 - S2", "S1 - S3", "S2 - S3"].map(|link| fault.replace("LINK", link)).join("\n");
+        format!("cluster 3\n{ELECT_S1}{faults}\nSET x 1\nrun 3s")
+    };
+    let (cut, lossy) = (run("cut LINK"), run("link LINK loss=100%"));
+    check(&lossy, &RootCause::Cut, "S1 is cut off from S2 and S3.");
+    let [cut, lossy] = [cut, lossy].map(|script| Run::from_script(&script).trouble().unwrap());
+    assert_eq!(cut.consequence, lossy.consequence);
+    assert!(lossy.remedy.iter().all(|statement| matches!(statement, Statement::Link(..))), "{lossy:?}");
+}
+
+#[test]
 fn a_healthy_cluster_has_no_trouble() {
     assert_eq!(Run::from_script(&format!("cluster 5\n{ELECT_S1}SET x 1\nrun 1s")).trouble(), None);
     assert_eq!(

@@ -1,6 +1,8 @@
 //! Explains why a cluster may stall although a majority runs and is connected: lost messages, a leader without an
 //! entry of its own term, or clients that stop waiting too soon.
 
+use std::borrow::Cow;
+
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::lasting_leader;
 use crate::facts::prospects::{self, Doubt};
@@ -11,7 +13,7 @@ use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{ClientId, Ends, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::words::language::{Phrase, Slot, phrase};
-use crate::words::span;
+use crate::words::{join_sentences, span};
 
 /// Returns the statements that set the random loss of messages to zero on all links; empty if no link has such loss.
 pub fn stop_loss(cluster: &Cluster) -> Vec<Statement> {
@@ -42,6 +44,35 @@ pub(super) fn advise_against_loss(cluster: &Cluster) -> Phrase {
     )
 }
 
+/// Lets `explain` take each link that loses every message for a cut link. Healing wouldn't mend such a link, so a remedy
+/// that heals also ends the loss.
+pub(super) fn explain_as_cuts(
+    cluster: &Cluster,
+    explain: &dyn Fn(&Cluster) -> Option<Explanation>,
+) -> Option<Explanation> {
+    let Cow::Owned(as_cut) = cluster.with_total_loss_as_cuts() else { return explain(cluster) };
+    let mut explanation = explain(&as_cut)?;
+    if explanation.remedy.iter().any(|statement| matches!(statement, Statement::Heal(_))) {
+        add_end_of_loss(cluster, &mut explanation);
+    }
+    Some(explanation)
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn add_end_of_loss(cluster: &Cluster, explanation: &mut Explanation) {
+    explanation.remedy.retain(|statement| match statement {
+        Statement::Heal(None) => cluster.network.any_cut(),
+        Statement::Heal(Some(ends)) => cluster.network.is_cut(ends.from, ends.to),
+        _ => true,
+    });
+    let other_advice = (!explanation.remedy.is_empty()).then(|| explanation.advice.clone());
+    let statements = stop_loss(cluster);
+    let list = Slot::list(statements.iter().map(|it| format!("`{it}`")));
+    let advice = phrase!("helps.no_loss.total", statements = list).to_string();
+    explanation.advice = join_sentences(other_advice.into_iter().chain([advice]));
+    explanation.remedy.extend(statements);
+}
+
 /// Explains a network that loses messages; `None` if it loses none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain_loss(cluster: &Cluster) -> Option<Explanation> {
@@ -49,6 +80,13 @@ pub(crate) fn explain_loss(cluster: &Cluster) -> Option<Explanation> {
         .map(|(s, since)| phrase!("follows.loss.lasts", s = s, time = span(cluster.now - since)));
     let (cause, consequence) = match Doubt::of(cluster)? {
         Doubt::TotalLoss => (phrase!("story.loss.all"), vec![phrase!("follows.loss.all")]),
+        Doubt::Loss if Doubt::of(&cluster.with_total_loss_as_cuts()) != Some(Doubt::Loss) => {
+            let links = list_lossy_links(cluster).into_iter().map(|Ends { from, to, both }| match both {
+                true => phrase!("ends.both", from = from.to_string(), to = to.to_string()),
+                false => phrase!("ends", from = from.to_string(), to = to.to_string()),
+            });
+            (phrase!("cause.loss.total", links = Slot::list(links)), vec![phrase!("follows.loss.total")])
+        }
         Doubt::Loss => (phrase!("story.loss"), lasts.into_iter().chain([phrase!("follows.loss")]).collect()),
         Doubt::Held | Doubt::Disk(_) | Doubt::Timing | Doubt::SlowLinks | Doubt::FullLog => return None,
     };

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::figures::clients::{ClientRecord, Request, TimeRange};
+use crate::figures::clients::{ClientRecord, Outage, Request, TimeRange};
 use crate::raft::Time;
-use crate::recording::Frame;
+use crate::recording::{Frame, Player};
 
 #[derive(Clone, Default)]
 pub struct ChartState {
@@ -16,6 +16,19 @@ pub struct ChartState {
     pub scene: Option<Rc<ChartScene>>,
     /// The real microseconds since `scene` was made.
     pub age: f64,
+    /// `None` unless the chart has needed a part of the run that the run's own player hasn't played.
+    pub future: Option<ReplayedFuture>,
+}
+
+/// A copy of a run that is played to its end, beyond the playhead.
+#[derive(Clone)]
+pub struct ReplayedFuture {
+    /// The edition of the run's player. The copy is void once that or the run's end changes.
+    pub edition: u32,
+    pub end: Time,
+    /// `None` once it has reached the end.
+    pub player: Option<Box<Player>>,
+    pub record: ClientRecord,
 }
 
 /// What the chart is drawn from. The `Rc` around it changes only if the picture may have.
@@ -35,4 +48,6 @@ pub enum ChartAction {
     ChooseRange(Option<TimeRange>),
     /// Goes to the end of a request, and explains it.
     Pick(Request),
+    /// Goes to the start of an outage, and explains it.
+    PickOutage(Outage),
 }

@@ -22,7 +22,7 @@ pub enum ExplainAction {
 /// An answer to "Why?".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenExplanation {
-    /// What became of the request whose mark in the clients' chart was pressed; empty for any other question.
+    /// The text about the request or outage that was pressed in the clients' chart; empty for any other question.
     pub request: String,
     pub why: Why,
     /// A sentence for each effect of the explained event.

@@ -11,6 +11,7 @@ use std::rc::Rc;
 pub(crate) use crate::run::branches::undo::{discard_step, push_step, record_playhead, replace_run};
 
 use crate::base::clock;
+use crate::chart::words::name_choice;
 use crate::facts;
 use crate::model::activity::Role;
 use crate::model::branches::{Branch, BranchAction, Branches, UndoStep, branch, unique_name};
@@ -57,11 +58,20 @@ pub(crate) fn fork_from(
     let from = run.branches.parent_for(open, run.player.recording(), run.now);
     let old = run.branches.name().to_string();
     let id = find_free_id(&cx.page(run, role));
-    let name = unique_name(run.branches.all.iter(), &statement.to_string());
+    let name = name_choice(statement).unwrap_or_else(|| statement.to_string());
+    let name = unique_name(run.branches.all.iter(), &name);
     let new = branch(before, id, name, Some((from, run.now)));
     Rc::make_mut(&mut run.branches.all).push(new);
     run.branches.open = id;
     old
+}
+
+/// Renames the open branch, which a press has just begun with a load, after the fault that the press was for.
+pub(crate) fn name_after_fault(run: &mut Run, fault: &Statement) {
+    let renamed = name_choice(fault).and_then(|name| with_name(&run.branches, run.branches.open, &name));
+    if let Some(all) = renamed {
+        run.branches.all = Rc::new(all);
+    }
 }
 
 /// Returns the servers whose removal is under way at the playhead, and that the branch `before` switches off afterwards.

@@ -1,13 +1,16 @@
-//! Compares the open run with another branch, or with a copy that has a different setting, rule or seed.
+//! Compares the open run with another branch, or with a copy that has a different setting, rule, seed or kind of
+//! rolling restart.
 
 pub mod bookmark;
 mod captions;
 mod clock;
+mod restarts;
 pub mod what_if;
 
 use std::mem::discriminant;
 use std::rc::Rc;
 
+use crate::chart::words::name_settings;
 use crate::compare::Comparer;
 use crate::model::activity::Role;
 use crate::model::compare_runs::{
@@ -101,15 +104,15 @@ fn play_slice(
     }
 }
 
-/// Returns whether a line is a setting, a rule or a seed that this release knows.
+/// Returns whether a line is a setting, a rule, a seed or a rolling restart that this release knows.
 pub(crate) fn is_change(line: &str) -> bool {
     let is_setting =
         matches!(script::parse_line(&format!("set {line}")), Ok(Some(Line::Act(Statement::Set(_)))));
-    is_setting || with_change(&Recording::default(), line).is_ok()
+    is_setting || restarts::parse(line).is_some() || with_change(&Recording::default(), line).is_ok()
 }
 
 /// Returns a copy of the recording with `line` applied to its setup, and the titles of the original and the copy.
-fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase; 2]), String> {
+fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [String; 2]), String> {
     let expected = phrase!("compare.expected").text();
     if recording.is_real() {
         return Err(phrase!("compare.is_real").to_string());
@@ -126,20 +129,21 @@ fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase;
         Line::Act(Statement::Set(settings)) => {
             changed.setup.settings.set_all(&settings).map_err(|why| why.to_string())?;
             retain(&mut changed, |statement| remove_settings(statement, &settings));
-            [recording, &changed].map(|run| name_by_settings(run, &settings))
+            name_by_settings([recording, &changed].map(|run| list_last_values(run, &settings)))
         }
         Line::Act(Statement::Break(rules)) => {
             rules.iter().for_each(|rule| changed.setup.rules.break_rule(*rule));
-            [recording, &changed].map(|run| name_by_rules(run, &rules))
+            [recording, &changed].map(|run| name_by_rules(run, &rules).to_string())
         }
         Line::Act(Statement::Mend(rules)) => {
             rules.iter().for_each(|rule| changed.setup.rules.mend(*rule));
             retain(&mut changed, |statement| remove_rules(statement, &rules));
-            [recording, &changed].map(|run| name_by_rules(run, &rules))
+            [recording, &changed].map(|run| name_by_rules(run, &rules).to_string())
         }
         Line::Seed(seed) => {
             changed.setup.seed = seed;
-            [recording.setup.seed, seed].map(|seed| phrase!("compare.with", line = format!("seed {seed}")))
+            [recording.setup.seed, seed]
+                .map(|seed| phrase!("compare.with", line = format!("seed {seed}")).to_string())
         }
         _ => return Err(expected.into()),
     };
@@ -154,8 +158,18 @@ fn name_by_rules(run: &Recording, rules: &[Rule]) -> Phrase {
     }
 }
 
-/// Names the last value that a run gives to each of the compared settings.
-fn name_by_settings(run: &Recording, compared: &[Setting]) -> Phrase {
+/// Names two lists of the same settings: as the page offers them, or else by the values that differ.
+fn name_by_settings(values: [Vec<Setting>; 2]) -> [String; 2] {
+    let [one, other] = &values;
+    [(one, other), (other, one)].map(|(own, other)| {
+        let differing = own.iter().copied().filter(|it| own == other || !other.contains(it));
+        name_settings(own)
+            .unwrap_or_else(|| phrase!("compare.with", line = Slot::list(differing)).to_string())
+    })
+}
+
+/// Returns the last value that a run gives to each of the compared settings.
+fn list_last_values(run: &Recording, compared: &[Setting]) -> Vec<Setting> {
     let mut values = script::settings::all(&run.setup.settings).to_vec();
     for act in run.acts.iter() {
         if let Statement::Set(later) = &act.statement {
@@ -164,7 +178,7 @@ fn name_by_settings(run: &Recording, compared: &[Setting]) -> Phrase {
     }
     let find_last =
         |setting: &Setting| values.iter().rfind(|it| discriminant(*it) == discriminant(setting)).copied();
-    phrase!("compare.with", line = Slot::list(compared.iter().filter_map(find_last)))
+    compared.iter().filter_map(find_last).collect()
 }
 
 /// Lets `keep` edit each statement, and drops those for which it returns false.
@@ -222,11 +236,14 @@ fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, St
     match other {
         OtherRun::Branch(id) => Ok(run.branches.get(*id).and_then(|_| find_pair(run.branches.open, *id))),
         OtherRun::Branches(one, other) => Ok(find_pair(*one, *other)),
+        OtherRun::Changed(line) if let Some(restart) = restarts::parse(line) => {
+            restarts::make_runs(run, restart).map(Some)
+        }
         OtherRun::Changed(line) => {
             let own = run.player.recording();
             let (changed, [own_title, title]) = with_change(own, line)?;
-            let titled = |title: Phrase, recording| ComparedRun {
-                name: title.to_string(),
+            let titled = |name, recording| ComparedRun {
+                name,
                 recording,
                 latest: run.latest,
                 queue: run.stage.queue.clone(),
@@ -248,6 +265,7 @@ fn finish(page: &RunPage, pending: PendingComparison) -> RunComparison {
     }
     let modified = players.each_ref().map(|player| broken_rules_label(player.recording()));
     let at = comparison.first.as_ref().map_or(page.run.now, |first| first.at);
+    let is_of_restarts = matches!(&other, OtherRun::Changed(line) if restarts::parse(line).is_some());
     let mut both = RunComparison {
         names,
         players,
@@ -258,6 +276,8 @@ fn finish(page: &RunPage, pending: PendingComparison) -> RunComparison {
         comparison,
         recount: None,
         view: match page.layout().picture {
+            // The two restarts differ in what the clients see.
+            _ if is_of_restarts => ComparedView::Results,
             Picture::History => ComparedView::Histories,
             Picture::Chart => ComparedView::Results,
             Picture::Ring | Picture::Logs | Picture::Puzzle => ComparedView::Rings,

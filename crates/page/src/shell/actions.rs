@@ -110,7 +110,7 @@ impl TimeUse {
     fn of(action: &Action) -> TimeUse {
         match action {
             Action::Seek(SeekAction::Start | SeekAction::Latest | SeekAction::ToTime(_))
-            | Action::Chart(ChartAction::Pick(_)) => TimeUse::Jumps,
+            | Action::Chart(ChartAction::Pick(_) | ChartAction::PickOutage(_)) => TimeUse::Jumps,
             Action::Seek(_)
             | Action::Inside(InsideAction::Step(_) | InsideAction::Follow(_) | InsideAction::Visit(..)) => {
                 TimeUse::GoesToEvent

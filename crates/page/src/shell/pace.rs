@@ -3,6 +3,7 @@
 use crate::activities::live::tracking;
 use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::model::time::lost::MAX_DETAILED_MESSAGES;
+use crate::tools::chart;
 use crate::tools::find::event_list;
 
 impl Page<'_> {
@@ -31,6 +32,7 @@ impl RunPage<'_> {
         self.run.job.is_some()
             || self.comparison_shown().is_some_and(|it| it.is_moving() || it.recount.is_some())
             || event_list::is_scanning(self)
+            || chart::future::is_missing(self)
     }
 
     fn find_steady_rate(&self) -> Option<f64> {

@@ -175,25 +175,27 @@ fn make_link(page: &RunPage) -> Link {
     let mut view = capture_view(page.run);
     if !page.screen.sharing.here {
         run.open.now = opening_moment(page.run);
-        view = View::default();
+        view = View { range: view.range, ..View::default() };
     }
     let name = notes::exist(page.run).then(|| page.run.name.clone());
     Link { run, name, options: page.screen.sharing.options, view }
 }
 
-/// Captures the current speed, caption and selection.
+/// Captures the current speed, caption and selection, and the chart's range.
 fn capture_view(run: &Run) -> View {
     View {
         seen: None,
         slowed: Some(SPEEDS[run.playback.stop]),
         told: run.caption.told.event.filter(|_| run.guide.shows_events).map(|event| event.0),
         selected: run.selection.and_then(highlight::format_attribute),
+        range: run.chart.range,
     }
 }
 
 /// Restores the view stored in a link, ignoring items that do not exist.
 fn restore_view(run: &mut Run, cx: &mut Context, view: &View) {
     view.slowed.into_iter().for_each(|slowdown| run.playback.choose_slowdown(slowdown));
+    run.chart.range = view.range;
     if let Some(event) = view.told {
         run.caption.show_event(EventId(event), run.player.events(), &run.frame);
     }

@@ -214,6 +214,7 @@ struct RenderKey {
     comparison: Option<u32>,
     comparison_progress: Option<u64>,
     chart: Option<Rc<ChartScene>>,
+    lacks_future: bool,
 }
 
 impl RenderKey {
@@ -240,6 +241,7 @@ impl RenderKey {
             event_list: page.run.event_list.clone(),
             comparison: page.run.run_comparison.as_ref().map(|it| it.revision),
             chart: page.run.chart.scene.clone(),
+            lacks_future: chart::future::is_missing(page),
             comparison_progress: page.run.comparison_progress(),
             decision: page.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
@@ -258,6 +260,7 @@ impl PartialEq for RenderKey {
             && self.comparison == other.comparison
             && self.comparison_progress == other.comparison_progress
             && self.chart.as_ref().map(Rc::as_ptr) == other.chart.as_ref().map(Rc::as_ptr)
+            && self.lacks_future == other.lacks_future
             && self.lesson.as_ref().map(Rc::as_ptr) == other.lesson.as_ref().map(Rc::as_ptr)
             && Rc::ptr_eq(&self.course, &other.course)
             && Rc::ptr_eq(&self.event_list, &other.event_list)

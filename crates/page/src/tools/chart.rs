@@ -1,11 +1,13 @@
 //! Keeps the clients' chart up to date while it is shown, and handles its range and its marks.
 
+pub(crate) mod future;
+
 use std::rc::Rc;
 
 use crate::activities::lesson;
 use crate::chart::{Chart, Options, words};
 use crate::diagram::svg::Paint;
-use crate::figures::clients::{ClientRecord, Ending, Request, TimeRange};
+use crate::figures::clients::{ClientRecord, Ending, Onset, Outage, Request, TimeRange};
 use crate::model::activity::Role;
 use crate::model::chart::{ChartAction, ChartScene};
 use crate::model::context::Context;
@@ -13,10 +15,12 @@ use crate::model::layout::Tool;
 use crate::model::page::{Page, RunPage};
 use crate::model::panes::Pane;
 use crate::model::run::Run;
+use crate::raft::{Micros, Time};
 use crate::tools::find::explain;
 use crate::tools::picture::Drawing;
 use crate::why::Subject;
 use crate::words::join_sentences;
+use crate::words::language::{Phrase, phrase};
 
 /// While the run plays without any event, the chart is redrawn after so many real microseconds, because waits grow.
 const MAX_SCENE_AGE: f64 = 400_000.0;
@@ -28,6 +32,12 @@ impl Page<'_> {
     pub fn shows_chart(&self) -> bool {
         self.screen.open.has(Pane::Chart) && !self.screen.parting && self.run().is_some()
     }
+
+    /// Returns whether the time bar has a button for the chart beside that for the History.
+    pub fn offers_chart(&self) -> bool {
+        self.lesson().is_none()
+            && self.run().is_some_and(|run| run.player.known_clients().has_had_load_or_schedule())
+    }
 }
 
 /// Opens or closes the chart when a story asks for that, and updates it. `wall` is the real time since the last frame.
@@ -35,6 +45,9 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
     let is_subject = matches!(role, Role::Story(_)) && lesson::subject::of(&cx.page(run, role)).has_chart;
     if std::mem::replace(&mut cx.screen.is_chart_subject, is_subject) != is_subject {
         cx.screen.open.set(Pane::Chart, is_subject);
+    }
+    if future::is_missing(&cx.page(run, role)) {
+        future::play_slice(run);
     }
     if cx.page(run, role).shows_chart() {
         update_scene(run, role, cx, wall);
@@ -81,6 +94,11 @@ pub fn collect_record(page: &RunPage) -> ClientRecord {
         }
     };
     record.advance_to(end);
+    if matches!(page.role, Role::FreePlay)
+        && let Some(replayed) = future::find_record(page.run).filter(|it| it.until() > end)
+    {
+        record = replayed.clone();
+    }
     for waiting in page.run.stage.queue.commands() {
         record.add_unsent(&waiting.statement, waiting.entered_at);
     }
@@ -93,20 +111,54 @@ pub fn find_range(page: &RunPage) -> Option<TimeRange> {
     page.run.chart.range?.within(whole).filter(|range| range.from < range.to)
 }
 
+/// Says why the chosen range can't be shown; `None` if it can, or none is chosen.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn describe_bad_range(page: &RunPage) -> Option<Phrase> {
+    let range = page.run.chart.range.filter(|_| find_range(page).is_none())?;
+    let end = words::format_seconds(page.run.latest.max(page.run.now), Micros::millis(1));
+    Some(match range.from < range.to {
+        true => phrase!("clients_chart.range.late", time = end),
+        false => phrase!("clients_chart.range.reversed"),
+    })
+}
+
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(run: &mut Run, role: &Role, cx: &mut Context, action: ChartAction) {
     match action {
         ChartAction::ChooseRange(range) => run.chart.range = range,
         ChartAction::Pick(request) => explain_request(run, role, cx, request),
+        ChartAction::PickOutage(outage) => explain_outage(run, cx, outage),
     }
+}
+
+/// Goes to a moment of the chart, which may lie beyond the part of the run that its player has played.
+fn go_to(run: &mut Run, at: Time) {
+    run.seek(at);
+    run.finish_seek();
+    run.player.seek(at);
+    run.sync();
+}
+
+/// Goes to the moment at which an outage began, and opens *Why?* for the event that began it.
+fn explain_outage(run: &mut Run, cx: &mut Context, outage: Outage) {
+    go_to(run, outage.time.from);
+    let events = run.player.events();
+    let at_start = &events[events.partition_point(|event| event.at < outage.time.from)..];
+    let Some(event) = at_start.iter().find(|event| Onset::of(event) == outage.onset).or(events.last()) else {
+        return;
+    };
+    let subject = Subject::Event(event.id);
+    explain::show_explanation(run, cx.screen, subject);
+    if let Some(open) = &mut run.explanation {
+        Rc::make_mut(open).request = words::describe_outage(&outage);
+    }
+    run.chart.picked = None;
 }
 
 /// Goes to the moment at which a request ended, and opens *Why?* for it.
 fn explain_request(run: &mut Run, role: &Role, cx: &mut Context, request: Request) {
     let record = collect_record(&cx.page(run, role));
-    run.seek(request.time().to);
-    run.finish_seek();
-    run.sync();
+    go_to(run, request.time().to);
     let cluster = &run.frame.cluster;
     let Some((id, sequence)) = request.call else {
         // No server knows of it yet. *Commands* says what it waits for.

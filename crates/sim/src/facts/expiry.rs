@@ -4,7 +4,7 @@ use super::{Reply, reaches_majority, running_servers};
 use crate::host::system_command;
 use crate::raft::log::Entry;
 use crate::raft::log::Payload;
-use crate::raft::{Index, Micros, Time};
+use crate::raft::{Index, Micros, ServerId, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::expired::Expiry;
@@ -116,6 +116,17 @@ pub fn find_log_time_lead(cluster: &Cluster, call: &Call) -> Option<Micros> {
     let is_current = matches!(Reply::of(call), Reply::Answered(it, _) if *it == store.read(command, None));
     let has_deadline = command.parts().iter().any(|part| !list_deadlines(store, part).is_empty());
     (lead >= MIN_NOTICED_LAG && is_current && has_deadline).then_some(lead)
+}
+
+/// Returns the leader, and by how much the log's time is ahead of its clock. The log's time stands still until the clock has
+/// caught up, so keys live that much longer. Returns `None` if it isn't noticeably ahead, or no key has a time to live.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn find_stalled_log_time(cluster: &Cluster) -> Option<(ServerId, Micros)> {
+    let leader = cluster.leader().filter(|_| !cluster.is_replay())?;
+    let machine = &cluster.machines[&leader];
+    let store = &machine.host.as_ref()?.store;
+    let lead = Micros(store.clock().checked_sub(machine.clock.local_time(cluster.now).0)?);
+    (lead >= MIN_NOTICED_LAG && store.next_deadline().is_some()).then_some((leader, lead))
 }
 
 /// What it meant for a read that the log's time was behind the server's clock.

@@ -97,6 +97,19 @@ impl Connection {
     }
 }
 
+/// Returns whether no message crosses a link in this direction, because the link is cut or loses every message.
+pub fn is_severed(cluster: &Cluster, from: Party, to: Party) -> bool {
+    let link = cluster.network.link_settings(from, to).unwrap_or(&cluster.settings.link);
+    link.loses_everything() || cluster.network.is_cut(from, to)
+}
+
+/// Returns whether two servers run, and messages can cross their link both ways.
+pub fn are_in_touch(cluster: &Cluster, one: ServerId, other: ServerId) -> bool {
+    let runs = |id| cluster.machines.get(&id).is_some_and(Machine::is_running);
+    let passes = |from: ServerId, to: ServerId| !is_severed(cluster, from.into(), to.into());
+    runs(one) && runs(other) && (one == other || passes(one, other) && passes(other, one))
+}
+
 /// Returns whether a server's disk was made slower than the others.
 pub fn has_slow_disk(cluster: &Cluster, machine: &Machine) -> bool {
     machine.disk.own.is_some_and(|(_, longest)| longest > cluster.settings.fsync.1)

@@ -13,10 +13,7 @@ use crate::raft::{Index, Micros, ServerId};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::sim::settings::{Settings, Share};
-
-/// The `Share` that means 100 % of the messages of a link.
-const WHOLE: Share = Share(1_000_000);
+use crate::sim::settings::Settings;
 
 /// A reason why the future can't be predicted: a condition under which chance or the user decides what happens next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +45,7 @@ impl Doubt {
         let is_full = |machine: &Machine| server.max_uncommitted <= log_of(machine).last_index().0 + 1;
         let timing = Timing::of(cluster);
         Some(match cluster.machines.iter().find(|(_, machine)| has_bad_disk(cluster, machine)) {
-            _ if links().chain([common]).all(|link| link.loss >= WHOLE) => Doubt::TotalLoss,
+            _ if links().chain([common]).all(|link| link.loses_everything()) => Doubt::TotalLoss,
             _ if links().chain([common]).any(|link| link.loss.0 > 0) => Doubt::Loss,
             _ if cluster.network.holds_any() => Doubt::Held,
             Some((id, _)) => Doubt::Disk(*id),

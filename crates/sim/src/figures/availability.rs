@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::facts;
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
@@ -38,7 +39,8 @@ impl Availability {
         let Some(server) = server else { return Availability::NoLeader };
         let configuration = server.configuration();
         let reaches_majority = |voters: &BTreeSet<ServerId>| {
-            let reached = voters.iter().filter(|voter| cluster.can_talk(server.id, **voter)).count();
+            let reached =
+                voters.iter().filter(|voter| facts::are_in_touch(cluster, server.id, **voter)).count();
             reached >= majority(voters.len())
         };
         match reaches_majority(&configuration.voters)

@@ -1,30 +1,37 @@
-//! Records what the clients saw: each request's time and outcome, the turns that loads missed, and the times without a saved
-//! write. Beside them are the faults and the leaders that explain it.
+//! Records what the clients saw: each request's time and outcome, and the turns that loads missed. Beside them are the
+//! outages, the faults and the leaders that explain it.
+//!
+//! Two facts are kept apart. An [`Outage`] belongs to the cluster, and no client can cause or hide one. A *wait* belongs to a
+//! request: how long it took, and [what for](WaitCause).
 //!
 //! The page's chart, comparisons and the command line all take their numbers from here. A request belongs to the moment at
 //! which it was entered, and its time includes any wait for its turn.
 
 mod faults;
-mod gaps;
 mod obstacle;
+mod outages;
 mod queries;
 mod request;
 mod spans;
 mod tree;
+mod waits;
 
 use std::sync::Arc;
 
 pub use faults::{Fault, FaultKind};
-pub use obstacle::Obstacle;
+pub use obstacle::{Obstacle, Onset};
+pub use outages::Outage;
 pub use queries::Summary;
 pub use request::{Ending, Flaw, Request};
 pub use spans::{Span, TimeRange};
 pub use tree::Cell;
+pub use waits::WaitCause;
 
 use self::faults::Delays;
-use self::gaps::Gaps;
+use self::outages::Outages;
 use self::spans::Spans;
 use self::tree::RequestTree;
+use self::waits::OpenRequest;
 use super::{Availability, is_intervention};
 use crate::check::{CheckedCluster, Finding, Violation};
 use crate::facts;
@@ -34,7 +41,6 @@ use crate::raft::rules::Rules;
 use crate::raft::{Micros, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
-use crate::sim::load::Kind;
 use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Statement};
 
@@ -54,10 +60,8 @@ pub struct ClientRecord {
     unsent: Vec<Time>,
     /// The times of the turns that loads have skipped.
     missed: ChunkedVec<Time>,
-    gaps: Gaps,
-    obstacles: Spans<Obstacle>,
-    /// Whether the cluster has ever been able to save a write.
-    is_ready: bool,
+    outages: Outages,
+    has_had_load_or_schedule: bool,
     leaders: Spans<Leadership>,
     faults: Spans<Arc<[Fault]>>,
     actions: Spans<Arc<Statement>>,
@@ -76,16 +80,6 @@ pub struct Leadership {
     pub has_majority: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct OpenRequest {
-    client: ClientId,
-    request: Request,
-    /// When the requests were entered that wait behind it at its client.
-    queued: ChunkedVec<Time>,
-    /// Since when its client has wanted a write saved; `None` if it doesn't.
-    wants_write_since: Option<Time>,
-}
-
 impl ClientRecord {
     /// Returns the time up to which the record is complete.
     pub fn until(&self) -> Time {
@@ -95,6 +89,11 @@ impl ClientRecord {
     /// Returns the rules that have been on all the time.
     pub fn rules(&self) -> Rules {
         self.rules
+    }
+
+    /// Returns whether the run has had a load, or a fault that comes and goes.
+    pub fn has_had_load_or_schedule(&self) -> bool {
+        self.has_had_load_or_schedule
     }
 
     /// Returns whether this record has more of the same run than another.
@@ -109,13 +108,8 @@ impl ClientRecord {
 
     /// Adds a command that waits in the page's queue. It is ignored unless it is a request, and was entered by now.
     pub fn add_unsent(&mut self, statement: &Statement, entered_at: Time) {
-        if let Statement::Ask { operation, .. } = statement
-            && entered_at <= self.until
-        {
+        if matches!(statement, Statement::Ask { .. }) && entered_at <= self.until {
             self.unsent.push(entered_at);
-            if !operation.command.reads_only() {
-                self.gaps.open(entered_at);
-            }
         }
     }
 
@@ -134,8 +128,6 @@ impl ClientRecord {
             self.usual_time = self.usual_time.max(self.delays_at_start.usual_time());
             self.rules = cluster.rules;
         }
-        // A faulty disk can crash its server, or begin to block it, in any event.
-        let has_disk_fault = || cluster.machines.values().any(|machine| machine.disk.fault.is_some());
         let has_crash = || event.news.iter().any(|news| matches!(news, EventDetail::Crashed { .. }));
         let has_faults = self.faults.current().is_some() || cluster.is_replay();
         // A crashed server is no fault any more once its removal is saved.
@@ -146,67 +138,83 @@ impl ClientRecord {
         if is_intervention(event) || has_changed && (has_faults || has_crash()) {
             self.update_faults(cluster, statement);
         }
-        let mut is_relevant = has_changed || has_faults && has_disk_fault();
-        if is_relevant {
+        self.outages.record_event(event, cluster, has_changed);
+        if has_changed {
+            self.has_had_load_or_schedule |= !cluster.loads.is_empty() || cluster.schedule().is_some();
             self.update_leader(cluster);
         }
+        let has_timed_out = matches!(event.trigger, Trigger::ClientTimer(_))
+            || statement.is_some_and(|statement| matches!(**statement, Statement::Timeout(_)));
         for news in &event.news {
-            is_relevant |= self.record_detail(news, cluster);
+            self.record_detail(news, has_timed_out, cluster);
+        }
+        if has_changed {
+            self.open.iter_mut().for_each(|open| open.update_cause(cluster));
         }
         if let Trigger::Load(client) = event.trigger
             && event.news.is_empty()
         {
-            self.record_missed_turn(client, cluster);
-            is_relevant = true;
+            self.record_missed_turn(client);
         } else if let Some(Statement::Ask { client, .. }) = statement.map(Arc::as_ref) {
             self.update_open(*client, cluster);
         }
         if checked.witness.violations().last().is_some_and(|violation| violation.event == event.id) {
             self.record_violations(event, checked);
         }
-        if is_relevant {
-            self.update_gap();
-        }
     }
 
-    /// Records one effect of an event. Returns whether it may begin or end a time without a saved write.
-    fn record_detail(&mut self, news: &EventDetail, cluster: &Cluster) -> bool {
+    /// Records one effect of an event, in which a client may have timed out.
+    fn record_detail(&mut self, news: &EventDetail, has_timed_out: bool, cluster: &Cluster) {
         match *news {
-            EventDetail::Asked { client, .. } => self.update_open(client, cluster),
-            EventDetail::Closed { client, sequence, .. } => self.record_end(client, sequence, cluster),
-            _ => return false,
-        }
-        true
-    }
-
-    /// Copies a client's open call and its queue.
-    fn update_open(&mut self, id: ClientId, cluster: &Cluster) {
-        let Some(client) = cluster.clients.get(&id) else { return };
-        let Some(call) = &client.open else { return };
-        let request = Request::of(id, call, self.until);
-        let queued = client.waiting_since.clone();
-        match self.open.iter_mut().find(|open| open.request.call == request.call) {
-            Some(open) => {
-                open.request.server = request.server;
-                open.queued = queued;
+            EventDetail::Asked { client, .. } => self.record_attempt(client, has_timed_out, cluster),
+            EventDetail::Told { client, by, .. } => {
+                let is_asked =
+                    |open: &&mut OpenRequest| open.client == client && open.request.server == Some(by);
+                self.open.iter_mut().filter(is_asked).for_each(|open| open.record_refusal(cluster));
             }
-            None => {
-                let wants_write_since = (!call.operation.command.reads_only()).then_some(call.entered_at);
-                self.open.push(OpenRequest { client: id, request, queued, wants_write_since });
+            EventDetail::Closed { client, sequence, .. } => {
+                self.record_end(client, sequence, has_timed_out, cluster)
             }
+            _ => {}
         }
     }
 
-    fn record_end(&mut self, client: ClientId, sequence: u64, cluster: &Cluster) {
+    /// Records that a client has sent its request, for the first time or again.
+    fn record_attempt(&mut self, id: ClientId, has_timed_out: bool, cluster: &Cluster) {
+        let Some(position) = self.update_open(id, cluster) else { return };
+        let Some(call) = &cluster.clients[&id].open else { return };
+        let open = &mut self.open[position];
+        if call.attempts > 1 {
+            open.end_attempt(call, has_timed_out, cluster, &self.outages);
+        }
+        open.update_cause(cluster);
+    }
+
+    /// Copies a client's open call and its queue. Returns their position in `open`; `None` if the client doesn't wait.
+    fn update_open(&mut self, id: ClientId, cluster: &Cluster) -> Option<usize> {
+        let client = cluster.clients.get(&id)?;
+        let request = Request::of(id, client.open.as_ref()?, self.until);
+        let position = self.open.iter().position(|open| open.request.call == request.call);
+        let position = position.unwrap_or_else(|| {
+            self.open.push(OpenRequest::new(id, request, &self.outages, self.until));
+            self.open.len() - 1
+        });
+        self.open[position].request.server = request.server;
+        self.open[position].queued = client.waiting_since.clone();
+        Some(position)
+    }
+
+    fn record_end(&mut self, client: ClientId, sequence: u64, has_timed_out: bool, cluster: &Cluster) {
         let position = self.open.iter().position(|open| open.request.call == Some((client, sequence)));
-        let missed_turns = position.map_or(0, |position| self.open.remove(position).request.missed_turns);
+        let open = position.map(|position| self.open.remove(position));
         // A real client may skip numbers, and then `Client::call` would search all its calls.
         let Some(call) = cluster.clients.get(&client).and_then(|it| it.closed.last()) else { return };
         let request = Request::of(client, call, self.until);
-        if request.ending == Ending::Answered && !call.operation.command.reads_only() {
-            self.gaps.close(self.until, true, self.usual_time);
-        }
-        self.ended.insert(Request { missed_turns, is_routine: self.is_routine(request.took), ..request });
+        let mut open = open.unwrap_or_else(|| OpenRequest::new(client, request, &self.outages, self.until));
+        open.end_attempt(call, has_timed_out, cluster, &self.outages);
+        let Request { took, ending, flaw, server, .. } = request;
+        let is_routine = self.is_routine(took);
+        self.ended.insert(Request { took, ending, flaw, server, is_routine, ..open.request });
     }
 
     fn is_routine(&self, took: Micros) -> bool {
@@ -215,14 +223,10 @@ impl ClientRecord {
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn record_missed_turn(&mut self, client: ClientId, cluster: &Cluster) {
+    fn record_missed_turn(&mut self, client: ClientId) {
         self.missed.push(self.until);
         let Some(open) = self.open.iter_mut().find(|open| open.client == client) else { return };
         open.request.missed_turns = open.request.missed_turns.saturating_add(1);
-        let writes = |(kind, _): &(Kind, u32)| !matches!(kind, Kind::Get | Kind::Hget | Kind::Shas);
-        if cluster.loads.get(&client).is_some_and(|generator| generator.load.mix.iter().any(writes)) {
-            open.wants_write_since.get_or_insert(self.until);
-        }
     }
 
     /// Marks the requests that the checker has just found to be wrongly answered or refused.
@@ -257,7 +261,7 @@ impl ClientRecord {
         let before = self.faults.current().map_or(&[][..], |faults| faults);
         let leader = self.leaders.current().map(|leader| leader.server);
         let mut faults = Vec::new();
-        for kind in faults::list(cluster, self.delays_at_start) {
+        for kind in faults::list(&cluster.with_total_loss_as_cuts(), self.delays_at_start) {
             faults.push(
                 before.iter().find(|fault| fault.kind == kind).cloned().unwrap_or(Fault { kind, leader }),
             );
@@ -265,7 +269,11 @@ impl ClientRecord {
         self.faults.set(self.until, (!faults.is_empty()).then(|| faults.into()));
         self.usual_time = Delays::typical(cluster).usual_time();
         cluster.rules.broken().for_each(|rule| self.rules.break_rule(rule));
-        if let Some(statement) = statement.filter(|statement| self.is_ready && is_disturbance(statement)) {
+        // What is done before the first leader only sets the run up.
+        let has_had_leader = self.outages.first_leader_at().is_some();
+        if let Some(statement) = statement
+            && (statement.starts_schedule() || has_had_leader && is_disturbance(statement))
+        {
             let time = TimeRange { from: self.until, to: self.until };
             self.actions.closed.push(Span { time, what: statement.clone() });
         }
@@ -279,20 +287,6 @@ impl ClientRecord {
                 has_majority: Availability::of(cluster) == Availability::Available,
             });
         self.leaders.set(self.until, leader);
-        let obstacle = Obstacle::of(cluster);
-        self.is_ready |= obstacle.is_none();
-        // Until the first event, the cluster was as it is now, or else it had no leader.
-        let since = if self.events == 1 && !self.is_ready { Time(0) } else { self.until };
-        self.obstacles.set(since, obstacle);
-    }
-
-    fn update_gap(&mut self) {
-        let is_impossible = self.is_ready && self.obstacles.current().is_some();
-        let wanted_since = self.open.iter().filter_map(|open| open.wants_write_since).min();
-        match wanted_since.or(is_impossible.then_some(self.until)) {
-            Some(since) => self.gaps.open(since),
-            None => self.gaps.close(self.until, false, self.usual_time),
-        }
     }
 }
 

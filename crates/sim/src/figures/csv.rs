@@ -55,11 +55,10 @@ fn list_client_cells(clients: &ClientRecord, bucket: TimeRange) -> impl Iterator
     let counts =
         [sum.answered, sum.refused, sum.unknown, sum.waiting, sum.missed, sum.old, sum.maybe_old, sum.wrong];
     let spread = clients.measure_latencies(range);
-    let latencies = [spread.percentile(50), spread.percentile(99), sum.slowest.map(|took| took.0)];
-    let outages = clients.list_outages(bucket, crate::raft::Micros(0));
+    let latencies = [spread.percentile(50), spread.percentile(99), sum.slowest().map(|took| took.0)];
     let counts = counts.map(|count| count.to_string());
     let latencies = latencies.map(|micros| or_empty(micros.map(|micros| decimal(micros, 1_000))));
-    let down = decimal(outages.iter().map(|outage| outage.length().0).sum(), 1_000_000);
+    let down = decimal(clients.summarize(bucket).downtime.0, 1_000_000);
     counts.into_iter().chain(latencies).chain([down])
 }
 

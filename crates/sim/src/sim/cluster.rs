@@ -3,6 +3,7 @@
 //! Timers aren't queued. The next event is the earliest of all deadlines and queued events. Events at the same time
 //! happen in the order in which they were scheduled.
 
+use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -206,6 +207,17 @@ impl Cluster {
         let runs = |id| self.machines.get(&id).is_some_and(Machine::is_running);
         let is_cut = |from: ServerId, to: ServerId| self.network.is_cut(from.into(), to.into());
         runs(one) && runs(other) && (one == other || !is_cut(one, other) && !is_cut(other, one))
+    }
+
+    /// Returns the cluster as it is described to people: a link whose own settings lose every message is a cut link.
+    /// Where the common setting loses everything too, nothing changes, because that has words of its own.
+    pub fn with_total_loss_as_cuts(&self) -> Cow<'_, Cluster> {
+        let mut cluster = Cow::Borrowed(self);
+        let has_such_link = self.network.own_settings().any(|(_, link)| link.loses_everything());
+        if has_such_link && !self.settings.link.loses_everything() {
+            cluster.to_mut().network.replace_total_loss();
+        }
+        cluster
     }
 
     /// Runs one event of a `settle` among these parties (all if empty): the oldest write, or else the oldest message.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use super::event::EventDetail;
 use super::packet::{MessageId, Packet, Pattern};
 use super::rng::{RandomStream, StreamPurpose};
-use super::settings::LinkSettings;
+use super::settings::{LinkSettings, Share};
 use super::statement::{Ends, Party};
 use crate::raft::Micros;
 
@@ -131,6 +131,17 @@ impl Network {
     pub(super) fn set_cut(&mut self, ends: Ends, cut: bool) {
         for (from, to) in ends.directions() {
             self.link(from, to).cut = cut;
+        }
+    }
+
+    /// Cuts each link whose own settings lose every message, and takes that loss away.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn replace_total_loss(&mut self) {
+        for link in self.links.values_mut() {
+            if let Some(settings) = link.custom_settings.as_mut().filter(|it| it.loses_everything()) {
+                settings.loss = Share(0);
+                link.cut = true;
+            }
         }
     }
 

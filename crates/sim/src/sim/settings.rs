@@ -185,6 +185,10 @@ impl Settings {
 }
 
 impl LinkSettings {
+    pub fn loses_everything(&self) -> bool {
+        self.loss >= Share(1_000_000)
+    }
+
     /// Changes a link setting and ignores any other.
     pub fn put(&mut self, setting: Setting) {
         match setting {

@@ -8,6 +8,7 @@ use crate::raft::Time;
 use crate::ui::state::model::chart::ChartAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
+use crate::ui::state::tools::chart::describe_bad_range;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 
@@ -15,7 +16,13 @@ const MICROS_PER_SECOND: f64 = 1_000_000.0;
 
 /// Draws the fields. An empty one means the run's start or end.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
-    html! { <RangeFields range={page.run.chart.range} send={send.clone()} /> }
+    // The message changes while the run plays. Inside the component, that would reset what is being typed.
+    html! {
+        <>
+            <RangeFields range={page.run.chart.range} send={send.clone()} />
+            if let Some(mistake) = describe_bad_range(page) { <p class="range-mistake" role="status">{ mistake.to_string() }</p> }
+        </>
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,4 +1,4 @@
-//! An operator chooses a range in the clients' chart, presses a mark, and copies the picture.
+//! An operator chooses a range in the clients' chart, presses an outage and a mark, and copies the picture.
 
 use journeys::{Page, journey};
 use serde_json::json;
@@ -19,6 +19,10 @@ fn a_range_is_dragged_a_mark_is_explained_and_the_picture_is_copied() {
         page.navigate(&format!("{}?view=chart#script={script}", address.split(['?', '#']).next().unwrap()))
             .await;
         page.wait_for_text("S2 crashed").await;
+        let bar: [f64; 2] = page.eval(LOCATE, vec![json!("path[d*='v18'][fill]:not([opacity])")]).await;
+        page.send_mouse_event("mousePressed", bar).await;
+        page.send_mouse_event("mouseReleased", bar).await;
+        page.wait_for_text("That began when S1 crashed.").await;
         let unknown = vec![json!("path[d*='m0-7l7 7']")];
         let [x, y]: [f64; 2] = page.eval(LOCATE, unknown.clone()).await;
         for (what, x) in [("mousePressed", x - 150.0), ("mouseMoved", x + 40.0), ("mouseReleased", x + 40.0)]

@@ -138,9 +138,14 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
     let machines = || facts.cluster.machines.values();
     let network = &facts.cluster.network;
     let has_loss = facts.is_left_to_chance() || network.own_settings().any(|(_, link)| link.loss.0 > 0);
-    let claims: [(&[&str], bool); 7] = [
-        (&["cause.apart", "cause.link", "cause.link.former"], network.any_cut()),
-        (&["cause.outsider", "cause.asked.cut", "cause.client.cut"], network.any_cut()),
+    let has_total_loss = network.own_settings().any(|(_, link)| link.loss.0 == 1_000_000);
+    let claims: [(&[&str], bool); 8] = [
+        (&["cause.link", "cause.link.former"], network.any_cut()),
+        (
+            &["cause.apart", "cause.outsider", "cause.asked.cut", "cause.client.cut"],
+            network.any_cut() || has_total_loss,
+        ),
+        (&["cause.loss.total"], has_total_loss),
         (&["cause.down", "cause.asked.down", "cause.leader.down"], machines().any(|it| it.host.is_none())),
         (&["cause.paused", "cause.asked.paused", "cause.leader.paused"], machines().any(|it| it.paused)),
         (&["cause.loss", "cause.loss.former"], has_loss),

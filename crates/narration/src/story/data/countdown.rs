@@ -22,7 +22,7 @@ pub fn describe_countdown(countdown: TimeLeft, now: Time) -> Phrase {
 }
 
 /// Prints a duration with about two digits. Rounding up keeps a key that still lives from having no time left.
-fn round_up(Micros(left): Micros) -> String {
+pub(crate) fn round_up(Micros(left): Micros) -> String {
     let step = match left {
         _ if left > 2 * HOUR => return phrase!("data.hours", n = left.div_ceil(HOUR)).to_string(),
         _ if left > 2 * MINUTE => return phrase!("data.minutes", n = left.div_ceil(MINUTE)).to_string(),

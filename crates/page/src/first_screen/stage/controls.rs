@@ -108,7 +108,12 @@ fn run_shortcut(run: &mut Run, role: &mut Role, cx: &mut Context, action: UserAc
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
+    let fault = statements.last().cloned();
+    let branches = run.branches.all.len();
     commands::press(run, role, cx, statements);
+    if let Some(fault) = fault.filter(|_| run.branches.all.len() > branches) {
+        crate::run::branches::name_after_fault(run, &fault);
+    }
     // The chart shows what a fault costs the clients. With a rule off, the harm shows in the logs instead.
     if !run.frame.cluster.rules.are_modified() {
         cx.screen.open.set(Pane::Chart, true);

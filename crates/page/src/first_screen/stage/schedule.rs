@@ -1,6 +1,8 @@
 //! The choices of *Settings* that start and stop faults that come and go, and the page's own load.
 
 use crate::first_screen::stage::network::{Choice, Row};
+use crate::model::action::Action;
+use crate::model::compare_runs::CompareAction;
 use crate::model::page::RunPage;
 use crate::run::schedule::{flap_leaders_link, name_link, start, start_load};
 use crate::sim::schedule::{FaultKinds, RandomFaults, RollingRestart, Schedule};
@@ -38,6 +40,13 @@ fn rolling_restart(page: &RunPage) -> Row {
         choice.msg.take_if(|_| present.is_some() && !is_current);
         choices.push(choice);
     }
+    let restart = Statement::RollingRestart(Some(RollingRestart::default()));
+    let compare = Action::Compare(CompareAction::With(restart.to_string()));
+    let mut choice = Choice::of_message(page, phrase!("schedule.compare").to_string(), compare);
+    let is_allowed =
+        page.policy().allows(&start(page.run, restart)) && !page.run.player.recording().is_real();
+    choice.msg.take_if(|_| !is_allowed);
+    choices.push(choice);
     Row::new(phrase!("schedule.rolling"), choices)
 }
 

@@ -266,7 +266,7 @@ impl Playback {
         } else {
             self.advance_smoothly(player, wall, violations);
         }
-        if violation_count(player) > violations && !self.is_scenario {
+        if has_new_harm(player, violations) && !self.is_scenario {
             self.pause(Pause::Waiting);
         }
     }
@@ -308,7 +308,7 @@ impl Playback {
         let mut events = 0;
         while left > 0.0
             && events < MAX_EVENTS_PER_FRAME
-            && violation_count(player) == violations
+            && !has_new_harm(player, violations)
             && self.reading_time_left <= 0.0
         {
             let rate = self.rate(player);
@@ -375,6 +375,18 @@ impl Playback {
 /// Returns the number of invariant violations so far.
 fn violation_count(player: &Player) -> usize {
     player.checked().witness.violations().len()
+}
+
+/// Returns whether a violation after the first `known` ones is news. One harm often shows at each server in turn, so a
+/// violation is none if it follows another of its kind within an election timeout.
+fn has_new_harm(player: &Player, known: usize) -> bool {
+    let checked = player.checked();
+    let violations = checked.witness.violations();
+    let timeout = checked.cluster.settings.server.election_timeout.0;
+    violations.iter().enumerate().skip(known).any(|(nth, new)| {
+        let mut recent = violations[..nth].iter().rev().take_while(|old| new.at < old.at + timeout);
+        !recent.any(|old| std::mem::discriminant(&old.finding) == std::mem::discriminant(&new.finding))
+    })
 }
 
 /// Returns the time between the last event and the next, or `None` if a message or disk write is in progress.

@@ -253,7 +253,12 @@ fn compared_branches_share_a_playhead() {
     update(&mut model, CompareAction::With("set latency=40..60ms".into()));
     assert_eq!(model.run().run_comparison.as_ref().unwrap().names[1], "With latency=40..60ms");
     update(&mut model, CompareAction::With("kill S1".into()));
-    assert!(model.run().comparison_error.starts_with("A setting, a rule or a seed is expected"));
+    assert!(
+        model
+            .run()
+            .comparison_error
+            .starts_with("A setting, a rule, a seed or a rolling restart is expected")
+    );
 }
 
 #[test]

@@ -3,12 +3,14 @@
 use super::terminal::{enter_all, five_servers};
 use super::*;
 use crate::figures::clients::{Summary, TimeRange};
-use crate::model::action::{OpenAction, SeekAction, ToolAction};
+use crate::model::action::{Action, OpenAction, SeekAction, ToolAction};
 use crate::model::chart::ChartAction;
 use crate::model::compare_runs::{CompareAction, ComparedView};
 use crate::model::layout::{Picture, Tool};
 use crate::model::panes::Pane;
+use crate::model::sharing::ShareAction;
 use crate::raft::Micros;
+use crate::recording::Player;
 use crate::tools::{chart, history};
 
 const DEAD: [&str; 3] = ["kill S1", "kill S2", "kill S3"];
@@ -30,7 +32,7 @@ fn a_write_that_waits_in_the_page_keeps_its_place_and_its_time() {
     enter_all(&mut model, &lines);
     assert_eq!(list_commands(&model), lines);
     let waiting = summarize(&model);
-    assert_eq!((waiting.waiting, waiting.slowest), (1, Some(Micros::millis(10_000))));
+    assert_eq!((waiting.waiting, waiting.slowest()), (1, Some(Micros::millis(10_000))));
 
     enter_all(&mut model, &["start S1", "run 1s"]);
     assert_eq!(list_commands(&model), [&lines[..], &["start S1", "run 1s"]].concat());
@@ -39,7 +41,7 @@ fn a_write_that_waits_in_the_page_keeps_its_place_and_its_time() {
     assert!(times.len() == 2 && times.iter().all(|took| took.starts_with("10.")), "{times:?}");
     let answered = summarize(&model);
     assert_eq!((answered.answered, answered.waiting, answered.outages), (1, 0, 1));
-    assert!(answered.slowest > waiting.slowest && answered.longest_time_unsaved() > Micros::millis(10_000));
+    assert!(answered.slowest() > waiting.slowest() && answered.downtime > Micros::millis(10_000));
 }
 
 #[test]
@@ -101,4 +103,65 @@ fn a_comparison_counts_a_request_that_the_page_could_not_send() {
     let both = model.run().run_comparison.as_ref().unwrap();
     assert_eq!(both.view, ComparedView::Results);
     assert!(both.comparison.table().contains(&("operations still waiting", "1".into(), "1".into())));
+}
+
+#[test]
+fn a_pressed_outage_is_explained_at_its_start() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["run 1s", "kill S1", "run 2s"]);
+    update(&mut model, ToolAction::Toggle(Pane::Chart));
+    let outage = summarize(&model).longest_outage.unwrap();
+    update(&mut model, ChartAction::PickOutage(outage));
+    assert_eq!((model.run().now, model.place.screen.tool()), (outage.time.from, Some(Tool::Why)));
+    let explanation = model.run().explanation.as_ref().unwrap();
+    assert!(explanation.request.ends_with("That began when S1 crashed."), "{}", explanation.request);
+    assert!(explanation.why.sentence.starts_with("S1 crashes"), "{}", explanation.why.sentence);
+}
+
+#[test]
+fn a_link_has_the_range_and_the_whole_run_wherever_its_playhead_is() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["load c7 rate=5/s", "run 1s", "kill S1", "run 2s"]);
+    let from = model.run().now;
+    enter_all(&mut model, &["run 2s", "kill leader", "run 2s"]);
+    update(&mut model, ToolAction::Toggle(Pane::Chart));
+    update(&mut model, ChartAction::ChooseRange(Some(TimeRange { from, to: from + Micros::millis(3_500) })));
+    update(&mut model, SeekAction::ToTime(Time(500_000)));
+    update(&mut model, Action::Share(ShareAction::Show));
+    let mut opened = crate::page_fixture::at_address(&model.place.screen.sharing.fragment);
+    // On a slow device, or in a long run, opening plays only a part of the future.
+    opened.with_run(|run, _, _| {
+        run.player = Player::open(run.player.recording().clone()).unwrap();
+        run.player.seek(run.now);
+    });
+    update(&mut opened, ToolAction::Toggle(Pane::Chart));
+    assert_eq!((summarize(&opened), summarize(&model).outages), (summarize(&model), 1));
+    assert_eq!(opened.run().now, Time(500_000));
+}
+
+#[test]
+fn an_impossible_range_gets_a_message() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["at 3s"]);
+    for (from, to, text) in
+        [(2, 1, "must end after"), (2, 2, "must end after"), (9, 12, "ends at 3 s"), (1, 9, "")]
+    {
+        let range = TimeRange { from: Time(from * 1_000_000), to: Time(to * 1_000_000) };
+        update(&mut model, ChartAction::ChooseRange(Some(range)));
+        let message = chart::describe_bad_range(&model.run_page()).map(|it| it.to_string());
+        assert!(
+            message.as_ref().map_or(text.is_empty(), |it| !text.is_empty() && it.contains(text)),
+            "{message:?}"
+        );
+    }
+}
+
+#[test]
+fn like_etcd_is_compared_under_its_name() {
+    let mut model = five_servers();
+    update(&mut model, CompareAction::With("like etcd".into()));
+    assert_eq!(
+        model.run().run_comparison.as_ref().unwrap().names,
+        ["Normal timeouts and options", "Like etcd"]
+    );
 }

@@ -62,6 +62,19 @@ fn open_file(text: String) -> Model {
 }
 
 #[test]
+fn a_key_that_outlives_its_time_after_a_clock_was_put_back_is_explained() {
+    let mut model = paused_cluster(3, true);
+    enter_all(&mut model, &["clock S1 +60s", "SET a 1", "run 300ms", "clock S1 -60s", "run 1s"]);
+    enter_all(&mut model, &["SET lock me NX TTL 2s", "run 3s"]);
+    let frame = &model.run().frame;
+    let reason = crate::story::reason(&frame.cluster, &[], model.run().player.events());
+    assert!(reason.cause.starts_with("The log's time is 5") && reason.cause.contains("ahead"), "{reason:?}");
+    let sight = crate::story::data::Sight { lines: 5, ..Default::default() };
+    let data = crate::story::data::Data::of(&frame.cluster, false, &sight);
+    assert!(data.lines.iter().any(|line| line.remark.contains("the log's time is 5")), "{:?}", data.lines);
+}
+
+#[test]
 fn the_leader_proposes_at_the_deadline_however_time_passes() {
     let ways: [fn(&mut Model); 6] = [
         |model| enter(model, "run 1s"),

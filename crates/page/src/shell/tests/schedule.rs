@@ -64,9 +64,58 @@ fn with_a_rule_off_random_faults_stop_at_the_first_harm() {
 }
 
 #[test]
+fn play_stops_once_for_a_harm_that_shows_at_several_servers() {
+    let lines = "break majority-commits; timeout S1; run 100ms; partition S1; SET x 1; run 1s; c2: SET x 2 @leader; run 1s";
+    let played = crate::fixture::play_lines(5, lines.split("; "));
+    let mut player = Player::open(played.recording().clone()).unwrap();
+    let mut playback = crate::model::time::playback::Playback::new(&player, false);
+    playback.choose_speed(crate::model::time::playback::REAL_TIME);
+    let mut stops = 0;
+    while player.now() < played.now() {
+        playback.play();
+        playback.advance(&mut player, 16_000.0);
+        stops += usize::from(!playback.playing);
+    }
+    let violations = player.checked().witness.violations().len();
+    assert!(0 < stops && stops < violations, "{stops} stops for {violations} violations");
+}
+
+#[test]
+fn one_press_compares_the_two_rolling_restarts() {
+    let (mut model, _) = with_a_leader();
+    assert!(!model.page().offers_chart());
+    press(&mut model, "Rolling restart", "Compare both");
+    while model.run().job.is_some() {
+        watch(&mut model, 1);
+    }
+    let both = model.run().run_comparison.as_ref().unwrap();
+    assert_eq!(both.names, ["Rolling restart without handover", "Rolling restart with handover"]);
+    let [plain, handover] = both.comparison.counts.each_ref().map(|counts| {
+        assert_eq!(counts.crashes, 5);
+        let record = &counts.clients[0];
+        record.summarize(crate::figures::clients::TimeRange::up_to(record.until()))
+    });
+    assert!(plain.answered > 0 && 2 * handover.downtime.0 < plain.downtime.0, "{plain:?} {handover:?}");
+}
+
+#[test]
+fn a_fault_that_begins_a_branch_names_it_and_brings_the_chart_into_the_time_bar() {
+    let (mut model, _) = with_a_leader();
+    let start = model.run().now;
+    update(&mut model, Command::Typed("SET x 1".into()));
+    update(&mut model, Command::Typed("run 1s".into()));
+    update(&mut model, Command::Typed("SET x 2".into()));
+    update(&mut model, crate::model::action::SeekAction::ToTime(start + Micros::millis(500)));
+    press(&mut model, "Rolling restart", "With handover");
+    assert_eq!(model.run().branches.name(), "Rolling restart with handover");
+    assert!(model.page().offers_chart());
+}
+
+#[test]
 fn the_locks_disable_the_controls() {
     let model = page_fixture::at_address("#script=run%20400ms&locks=faults");
     assert!(find_choice(&model, "Rolling restart", "With handover").is_none());
+    assert!(find_choice(&model, "Rolling restart", "Compare both").is_none());
     assert!(find_choice(&model, "Timeouts and options", "Like etcd").is_some());
     let model = page_fixture::at_address("#script=run%20400ms&locks=settings");
     assert!(find_choice(&model, "Rolling restart", "With handover").is_some());

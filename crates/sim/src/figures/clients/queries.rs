@@ -3,12 +3,15 @@
 use std::sync::Arc;
 
 use super::tree::Tally;
-use super::{Cell, ClientRecord, Ending, Fault, Flaw, Leadership, Obstacle, Request, Span, TimeRange};
+use super::waits::{measure_downtime, measure_uptime};
+use super::{
+    Cell, ClientRecord, Ending, Fault, Flaw, Leadership, Outage, Request, Span, TimeRange, WaitCause,
+};
 use crate::figures::Spread;
 use crate::raft::{Micros, Time};
 use crate::sim::statement::Statement;
 
-/// What became of the requests that were entered in a range of time.
+/// The outages in a range of time, and what became of the requests that were entered in it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
     pub range: TimeRange,
@@ -25,16 +28,17 @@ pub struct Summary {
     pub missed: u64,
     /// The number of those turns that a healthy cluster makes the loads skip too.
     pub missed_by_rate: u64,
-    /// The longest time without a saved write, while one was wanted or none was possible. `None` if there is no such time.
-    pub longest_gap: Option<TimeRange>,
-    /// The number of such times that were longer than a healthy cluster needs for a write.
+    /// The number of outages of which some time lies in the range.
     pub outages: usize,
-    /// The longest of those outages. A longer gap can be no outage, if the network was slow then.
-    pub longest_outage: Option<TimeRange>,
+    /// The number of those that reach beyond the range.
+    pub cut_outages: usize,
+    pub longest_outage: Option<Outage>,
+    /// The time in the range in which the cluster couldn't save.
+    pub downtime: Micros,
     /// About the shortest time after which a request ended; `None` if none has.
     pub fastest: Option<Micros>,
-    /// The longest time that a request took or has waited; `None` if there is no request.
-    pub slowest: Option<Micros>,
+    /// The request that took longest, or has waited longest; `None` if there is no request.
+    pub longest_wait: Option<Request>,
 }
 
 impl Summary {
@@ -42,9 +46,18 @@ impl Summary {
         self.answered + self.refused + self.unknown + self.waiting
     }
 
-    /// Returns the length of [`Summary::longest_gap`], or zero.
-    pub fn longest_time_unsaved(&self) -> Micros {
-        self.longest_gap.map(TimeRange::length).unwrap_or_default()
+    /// Returns the time of [`Summary::longest_wait`].
+    pub fn slowest(&self) -> Option<Micros> {
+        self.longest_wait.map(|request| request.took)
+    }
+
+    fn add_outage(&mut self, outage: Outage) {
+        self.outages += 1;
+        self.cut_outages += usize::from(outage.is_cut_by(self.range));
+        self.downtime.0 += outage.time.within(self.range).unwrap_or_default().length().0;
+        if self.longest_outage.is_none_or(|longest| longest.time.length() < outage.time.length()) {
+            self.longest_outage = Some(outage);
+        }
     }
 
     fn add(&mut self, cell: Cell) {
@@ -62,7 +75,9 @@ impl Summary {
             None => {}
         }
         self.missed_by_rate += cell.missed_by_rate;
-        self.slowest = self.slowest.max(Some(request.took));
+        if self.slowest() < Some(request.took) {
+            self.longest_wait = Some(request);
+        }
         if request.ending != Ending::Waiting {
             self.fastest = self.fastest.into_iter().chain([cell.latencies()[0]]).min();
         }
@@ -76,17 +91,7 @@ impl ClientRecord {
         self.visit(range, Some(u64::BITS), &mut |cell| summary.add(cell));
         // The turns that a request has cost may lie just beyond the range.
         summary.missed_by_rate = summary.missed_by_rate.min(summary.missed);
-        if let Some(range) = self.known_part(range) {
-            summary.longest_gap = self.gaps.find_longest(range);
-            let outages = self.gaps.outages(self.until, self.usual_time);
-            summary.longest_outage =
-                self.gaps.find_longest_outage(range, outages.open.map(|(from, ())| from));
-            summary.outages = outages
-                .closed
-                .partition_point(|outage| outage.time.from < range.to)
-                .saturating_sub(outages.closed.partition_point(|outage| outage.time.to <= range.from))
-                + usize::from(outages.open.is_some_and(|(from, ())| from < range.to));
-        }
+        self.list_outages(range).for_each(|outage| summary.add_outage(outage));
         summary
     }
 
@@ -137,13 +142,41 @@ impl ClientRecord {
         self.missed.get(self.missed.partition_point(|at| *at < from)).copied()
     }
 
-    /// Lists the outages in a range. Here and in the next three lists, some of those shorter than `step` are skipped.
-    pub fn list_outages(&self, range: TimeRange, step: Micros) -> Vec<TimeRange> {
-        let outages = self.gaps.outages(self.until, self.usual_time);
-        let spans = self.known_part(range).map(|range| outages.sample(range, step)).unwrap_or_default();
-        spans.into_iter().map(|span| span.time).filter(|time| time.from < time.to).collect()
+    /// Lists the outages of which some time lies in a range, oldest first. The range doesn't shorten them.
+    pub fn list_outages(&self, range: TimeRange) -> impl Iterator<Item = Outage> {
+        self.outages.list(range, self.until)
     }
 
+    /// Returns the outage that goes on at the end of the record.
+    pub fn find_open_outage(&self) -> Option<Outage> {
+        self.outages.find_open(self.until)
+    }
+
+    /// Returns whether a server had led by this time.
+    pub fn has_had_leader(&self, at: Time) -> bool {
+        self.outages.first_leader_at().is_some_and(|first| first <= at)
+    }
+
+    /// Returns whether the cluster can't save at the end of the record, in an outage or before its first leader.
+    pub fn is_down(&self) -> bool {
+        self.find_open_outage().is_some() || !self.has_had_leader(self.until)
+    }
+
+    /// Lists what a request has waited for, the longest time first. Of the causes while the cluster could save, it has only
+    /// the main one.
+    pub fn list_wait_causes(&self, request: &Request) -> Vec<(WaitCause, Micros)> {
+        let (start, down) = measure_downtime(&self.outages, request.time());
+        let own = match request.call {
+            Some(_) => (request.own_cause, request.own_time),
+            None => (WaitCause::Turn, measure_uptime(&self.outages, request.time())),
+        };
+        let mut causes = vec![(WaitCause::FirstLeader, start), (WaitCause::Outage, down), own];
+        causes.retain(|(_, time)| time.0 > 0);
+        causes.sort_by_key(|(_, time)| std::cmp::Reverse(*time));
+        causes
+    }
+
+    /// Lists the leaders in a range. Here and in the next two lists, some of those shorter than `step` may be skipped.
     pub fn list_leaders(&self, range: TimeRange, step: Micros) -> Vec<Span<Leadership>> {
         self.known_part(range).map(|range| self.leaders.sample(range, step)).unwrap_or_default()
     }
@@ -153,26 +186,9 @@ impl ClientRecord {
         self.known_part(range).map(|range| self.faults.sample(range, step)).unwrap_or_default()
     }
 
-    /// Lists the statements that disturb a cluster for a moment, such as `transfer`.
+    /// Lists the statements that disturb a cluster for a moment, such as `transfer`, or start a fault that comes and goes.
     pub fn list_actions(&self, range: TimeRange, step: Micros) -> Vec<Span<Arc<Statement>>> {
         self.actions.sample(range, step)
-    }
-
-    /// Returns what kept writes from being saved for the longest part of an outage, and for how long. Returns `None` if
-    /// nothing in the cluster did for a tenth of it, as when a client is cut off.
-    pub fn find_obstacle(&self, outage: TimeRange) -> Option<(Obstacle, Micros)> {
-        const SAMPLES: u64 = 32;
-        let spans = self.obstacles.sample(outage, Micros(outage.length().0 / SAMPLES));
-        let measure = |obstacle: &Obstacle| -> u64 {
-            spans.iter().filter(|span| span.what == *obstacle).map(|span| span.time.length().0).sum()
-        };
-        let obstacle = Obstacle::ALL.into_iter().max_by_key(measure)?;
-        Some((obstacle, Micros(measure(&obstacle)))).filter(|(_, time)| time.0 > outage.length().0 / 10)
-    }
-
-    /// Returns whether an outage is going on at the end of the record.
-    pub fn is_down(&self) -> bool {
-        self.gaps.outages(self.until, self.usual_time).open.is_some()
     }
 
     fn known_part(&self, range: TimeRange) -> Option<TimeRange> {
@@ -183,8 +199,8 @@ impl ClientRecord {
     fn visit(&self, range: TimeRange, bits: Option<u32>, visit: &mut dyn FnMut(Cell)) {
         self.ended.visit(range, bits, visit);
         for open in self.open.iter().filter(|open| range.contains(open.request.entered_at)) {
-            let took = self.until - open.request.entered_at;
-            visit(Cell::of(Request { took, is_routine: self.is_routine(took), ..open.request }));
+            let request = open.to_request(&self.outages, self.until);
+            visit(Cell::of(Request { is_routine: self.is_routine(request.took), ..request }));
         }
         let queued = self.open.iter().flat_map(|open| open.queued.iter());
         for entered_at in queued.chain(self.unsent.iter()).filter(|at| range.contains(**at)) {

@@ -1,5 +1,6 @@
 //! One request, as its client experienced it.
 
+use super::WaitCause;
 use crate::facts::{self, Freshness};
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::client::Call;
@@ -24,6 +25,11 @@ pub struct Request {
     pub missed_turns: u32,
     /// Whether it took no longer than is usual in a healthy cluster, so that the load's rate caused those misses.
     pub is_routine: bool,
+    /// Whether a server refused it, and its client then did nothing until its timeout.
+    pub has_idled_after_refusal: bool,
+    /// What it has waited for longest while the cluster could save.
+    pub(super) own_cause: WaitCause,
+    pub(super) own_time: Micros,
 }
 
 /// How a request has ended for its client.
@@ -61,6 +67,9 @@ impl Request {
             server: None,
             missed_turns: 0,
             is_routine: false,
+            has_idled_after_refusal: false,
+            own_cause: WaitCause::Turn,
+            own_time: Micros(0),
         }
     }
 

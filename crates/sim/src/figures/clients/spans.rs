@@ -3,6 +3,9 @@
 use crate::raft::chunked_vec::ChunkedVec;
 use crate::raft::{Micros, Time};
 
+/// Up to so many spans in a range, [`Spans::sample`] skips none.
+const MAX_UNSAMPLED_SPANS: usize = 256;
+
 /// A part of a run. Both ends belong to it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TimeRange {
@@ -60,29 +63,37 @@ impl<T: Clone + PartialEq> Spans<T> {
         self.open.as_ref().map(|(_, what)| what)
     }
 
-    /// Notes what is the case from `now` on. `None` leaves a hole.
+    /// Notes what is the case from `now` on. `None` leaves a hole. A state that has lasted no time is forgotten.
     pub fn set(&mut self, now: Time, what: Option<T>) {
         if self.current() == what.as_ref() {
             return;
         }
-        if let Some((from, what)) = self.open.take() {
+        if let Some((from, what)) = self.open.take().filter(|(from, _)| *from < now) {
             self.closed.push(Span { time: TimeRange { from, to: now }, what });
         }
-        self.open = what.map(|what| (now, what));
+        let continued =
+            self.closed.last().filter(|last| last.time.to == now && Some(&last.what) == what.as_ref());
+        let from = continued.map(|last| last.time.from);
+        if from.is_some() {
+            self.closed.truncate(self.closed.len() - 1);
+        }
+        self.open = what.map(|what| (from.unwrap_or(now), what));
     }
 
-    /// Returns the spans in a range, cut off at its ends. Spans that end less than `step` after the end of a returned one
-    /// are skipped, so that the work depends on the width of a picture, and not on the length of the run.
+    /// Returns the spans in a range, cut off at its ends. If they are many, those that end less than `step` after the end of
+    /// a returned one are skipped, so that the work depends on the width of a picture, and not on the length of the run.
     pub fn sample(&self, range: TimeRange, step: Micros) -> Vec<Span<T>> {
         let mut sampled = Vec::new();
         let mut position = self.closed.partition_point(|span| span.time.to < range.from);
+        let are_many =
+            self.closed.get(position + MAX_UNSAMPLED_SPANS).is_some_and(|it| it.time.from <= range.to);
         while let Some(span) = self.closed.get(position)
             && let Some(time) = span.time.within(range)
         {
             sampled.push(Span { time, what: span.what.clone() });
             position += 1;
             let is_skipped = |later: &Span<T>| later.time.to < time.to + step;
-            if self.closed.get(position).is_some_and(is_skipped) {
+            if are_many && self.closed.get(position).is_some_and(is_skipped) {
                 position = self.closed.partition_point(is_skipped);
             }
         }

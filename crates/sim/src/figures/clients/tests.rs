@@ -34,7 +34,7 @@ fn each_ending_is_counted() {
         "SET x 1; c2: SET x 2 @S2; run 100ms; kill S3; c3: SET x 3 @S3; run 1s; kill S2; c4: GET x; c4: GET y; run 2s",
     );
     assert_eq!([sum.answered, sum.refused, sum.unknown, sum.waiting], [1, 1, 1, 2]);
-    assert_eq!(sum.slowest, Some(Micros::millis(2_000)));
+    assert_eq!(sum.slowest(), Some(Micros::millis(2_000)));
 }
 
 #[test]
@@ -48,42 +48,98 @@ fn time_counts_from_entering_a_request() {
         Vec::from_iter(record.list_requests(whole(&record)).iter().map(Request::time))
     };
     assert_eq!(list(&player), [millis(100, 140), millis(100, 180), millis(400, 1_140)]);
-    assert_eq!(record_of(&player).summarize(millis(0, 1_200)).longest_gap, Some(millis(400, 1_140)));
     let mut replayed = Player::open(player.recording().clone()).unwrap();
     replayed.run_to(player.now());
     assert_eq!(list(&replayed), list(&player));
 }
 
+/// Checks each outage's start and end in milliseconds, and its main cause.
+#[track_caller]
+fn check_outages(lines: &str, expected: &[(u64, u64, Obstacle)]) {
+    let record = record_of(&play(lines));
+    let describe = |it: Outage| (it.time.from.0 / 1_000, it.time.to.0 / 1_000, it.list_causes()[0].0);
+    assert_eq!(Vec::from_iter(record.list_outages(whole(&record)).map(describe)), expected, "{lines}");
+}
+
 #[test]
 fn an_outage_lasts_while_no_write_can_be_saved() {
-    let check = |lines: &str, expected: &[(u64, u64, Option<Obstacle>)]| {
-        let record = record_of(&play(lines));
-        let outages = record.list_outages(whole(&record), Micros(0));
-        let found =
-            Vec::from_iter(outages.iter().map(|it| {
-                (it.from.0 / 1_000, it.to.0 / 1_000, record.find_obstacle(*it).map(|(why, _)| why))
-            }));
-        assert_eq!(found, expected, "{lines}");
-        assert_eq!(record.summarize(whole(&record)).outages, expected.len(), "{lines}");
+    use Obstacle::{Disks, Handover, NoLeader, NoMajority};
+    check_outages("kill S2; kill S3; run 2s", &[(100, 2_100, NoMajority)]);
+    // S2 is elected at 320 ms, and commits its no-op one round trip later.
+    check_outages("set timers=off; kill S1; run 200ms; timeout S2; run 1s", &[(100, 340, NoLeader)]);
+    check_outages("set timers=off noop=off; kill S1; run 200ms; timeout S2; run 1s", &[(100, 340, NoLeader)]);
+    check_outages("set timers=off; partition S1; run 200ms; timeout S2; run 1s", &[(100, 340, NoLeader)]);
+    check_outages(
+        "set timers=off; cut S2 -> S1; cut S3 -> S1; run 1s; heal; run 1s",
+        &[(100, 1_100, NoLeader)],
+    );
+    check_outages("set timers=off; pause S1; run 300ms; resume S1; run 1s", &[(100, 400, NoLeader)]);
+    check_outages("transfer S2; run 1s", &[(100, 150, Handover)]);
+    check_outages("set timers=off loss=100%; run 170ms; set loss=10%; run 1s", &[(100, 270, NoMajority)]);
+    let lost = "link S1 - S2 loss=100%; link S1 - S3 loss=100%; link S2 - S3 loss=100%; run 1s";
+    check_outages(lost, &[(100, 1_100, NoMajority)]);
+    let full = "set timers=off; disk S2 full; run 1s; disk S3 full; run 400ms; disk S2 usual";
+    check_outages(full, &[(1_100, 1_500, Disks)]);
+}
+
+#[test]
+fn neither_a_short_lived_leader_nor_a_short_break_ends_an_outage() {
+    let falls = "set timers=off; kill S1; run 100ms; start S1; timeout S2; run 25ms; kill S2; run 100ms; timeout S3; run 1s";
+    check_outages(falls, &[(100, 365, Obstacle::NoLeader)]);
+    let breaks =
+        "set timers=off; partition S1; run 100ms; heal; run 5ms; partition S1; run 100ms; heal; run 1s";
+    check_outages(breaks, &[(100, 305, Obstacle::NoLeader)]);
+}
+
+#[test]
+fn slowness_and_stuck_clients_are_no_outages() {
+    for lines in [
+        "kill S2",
+        "partition S1; heal",
+        "cut c1 - S1",
+        "link c1 - S1 latency=70ms",
+        "disk S1 100ms",
+        "disk S1 blocks 60ms",
+        "break majority-commits; set timers=off; partition S1",
+    ] {
+        check_outages(&format!("load c1 rate=4/s mix=set; {lines}; run 2s"), &[]);
+    }
+}
+
+#[test]
+fn a_write_that_gets_through_between_two_faults_ends_the_outage() {
+    // The entry goes out while only that direction works, and the answer returns while only the other does.
+    let lines = "set timers=off; disk S2 10ms; kill S3; cut S2 -> S1; SET x 1; run 25ms; cut S1 -> S2; heal S2 -> S1; run 1s";
+    check_outages(lines, &[(100, 140, Obstacle::NoMajority), (140, 1_125, Obstacle::NoMajority)]);
+}
+
+#[test]
+fn the_wait_for_the_first_leader_is_no_outage_and_a_lone_server_has_its_own() {
+    let count = |servers, lines: &str| {
+        let record = record_of(&play_lines(servers, lines.split("; ")));
+        record.summarize(whole(&record)).outages
     };
-    check("kill S2; SET x 1; run 1s", &[]);
-    // S2 commits the write at 250 ms, but the client learns that only when it asks again.
-    check(
-        "SET x 1; run 25ms; kill S1; run 75ms; timeout S2; run 2s",
-        &[(100, 640, Some(Obstacle::NoLeader))],
-    );
-    check("partition S1 | S2 S3; heal; run 1s", &[]);
-    check("set timers=off; kill S1; run 200ms; timeout S2; run 1s", &[(100, 320, Some(Obstacle::NoLeader))]);
-    check("kill S2; kill S3; run 2s", &[(100, 2_100, Some(Obstacle::NoMajority))]);
-    check(
-        "set timers=off loss=100%; run 170ms; set loss=10%; run 1s",
-        &[(100, 270, Some(Obstacle::StuckLeader))],
-    );
-    check(
-        "set timers=off; disk S2 full; run 1s; disk S3 full; run 400ms; disk S2 usual",
-        &[(1_100, 1_500, Some(Obstacle::StuckLeader))],
-    );
-    check("set timers=off; cut c1 - S1; SET x 1; run 1s", &[(100, 1_100, None)]);
+    assert_eq!(count(3, "kill S1; kill S2; SET x 1; run 1s; start S1; run 2s"), 0);
+    assert_eq!(count(1, "run 1s; set loss=100%; run 1s"), 0);
+    assert_eq!(count(1, "run 1s; kill S1; run 1s; start S1; run 1s"), 1);
+}
+
+#[test]
+fn a_wait_names_what_it_was_for() {
+    use WaitCause::{Answer, Link, Outage, Timeout, Turn};
+    let check = |lines: &str, expected: &[(WaitCause, u64)]| {
+        let record = record_of(&play(lines));
+        let request = record.summarize(whole(&record)).longest_wait.unwrap();
+        let causes =
+            record.list_wait_causes(&request).into_iter().map(|(cause, time)| (cause, time.0 / 1_000));
+        assert_eq!(Vec::from_iter(causes), expected, "{lines}");
+    };
+    check("SET x 1; run 1s", &[(Answer, 40)]);
+    check("SET x 1; SET x 2; SET x 3; run 1s", &[(Turn, 80)]);
+    check("kill S1; SET x 1; run 60ms; timeout S2; run 1s", &[(Timeout, 400), (Outage, 100)]);
+    check("cut c1 - S1; SET x 1 @S1; run 1s", &[(Link, 500)]);
+    check("cut c1 - S1; SET x 1; run 300ms", &[(Link, 300)]);
+    check("set election-timeout=5..6s; run 100ms; disk S1 700ms; SET x 1; run 650ms", &[(Answer, 650)]);
 }
 
 #[test]
@@ -132,6 +188,8 @@ fn faults_are_read_from_the_cluster() {
     check("kill S2; start S2; partition S1; heal", &[]);
     check("kill S3; remove S3; run 1s", &[]);
     check("partition S1", &[FaultKind::Split(vec![vec![s1], vec![s2, s3]])]);
+    let lossy = "link S1 - S2 loss=100%; link S1 - S3 loss=100%";
+    check(lossy, &[FaultKind::Split(vec![vec![s1], vec![s2, s3]])]);
     check("cut S2 - S1", &[FaultKind::Cut(s1.into(), vec![s2.into()])]);
     check("cut S1 -> S3; cut S2 -> S3", &[FaultKind::Deaf(s3.into(), vec![s1.into(), s2.into()])]);
     check("cut S1 - c1", &[FaultKind::Cut(Party::Client(ClientId(1)), vec![s1.into()])]);
@@ -177,26 +235,5 @@ fn the_tree_counts_any_range_with_little_work() {
         });
         assert_eq!(requests, times.iter().filter(|at| range.contains(**at)).count() as u64, "{range:?}");
         assert!(cells < 200, "{cells} cells for {range:?}");
-    }
-}
-
-#[test]
-fn the_longest_gap_of_any_range_is_found() {
-    let mut random = 1;
-    let mut gaps = Gaps::default();
-    let mut all = Vec::new();
-    let mut now = Time(0);
-    for _ in 0..1_500 {
-        let from = now + Micros(draw(&mut random, 100));
-        now = from + Micros(1 + draw(&mut random, 100_000));
-        gaps.open(from);
-        gaps.close(now, true, Micros(0));
-        all.push(TimeRange { from, to: now });
-    }
-    for _ in 0..100 {
-        let from = Time(draw(&mut random, now.0));
-        let range = TimeRange { from, to: from + Micros(1_000 + draw(&mut random, now.0)) };
-        let expected = all.iter().filter_map(|gap| gap.within(range)).map(TimeRange::length).max();
-        assert_eq!(gaps.find_longest(range).map(TimeRange::length), expected, "{range:?}");
     }
 }

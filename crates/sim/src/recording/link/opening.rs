@@ -7,6 +7,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use super::locks::Locks;
+use crate::figures::clients::TimeRange;
 use crate::raft::Time;
 use crate::recording::Moment;
 
@@ -39,6 +40,8 @@ pub struct View {
     pub told: Option<u64>,
     /// The selection, as a DOM attribute: `data-server=S3`.
     pub selected: Option<String>,
+    /// The range of the clients' chart.
+    pub range: Option<TimeRange>,
 }
 
 /// The options and their names in a link.
@@ -59,6 +62,7 @@ pub(super) fn write(now: Moment, options: Options, view: &View) -> String {
     words.extend(view.slowed.map(|slowed| format!("slowed={slowed}")));
     words.extend(view.told.map(|event| format!("told={event}")));
     words.extend(view.selected.as_ref().map(|selected| format!("selected={selected}")));
+    words.extend(view.range.map(|range| format!("range={}..{}", range.from.0, range.to.0)));
     let chosen = OPTIONS.iter().filter(|(_, option)| *option(&mut options));
     words.extend(chosen.map(|(name, _)| name.to_string()));
     words.extend((!options.locks.is_empty()).then(|| format!("locks={}", options.locks.print())));
@@ -84,6 +88,10 @@ pub(super) fn read(line: &str) -> Option<(Moment, Options, View)> {
         slowed: value_of("slowed").and_then(parse_number),
         told: value_of("told").and_then(parse_number),
         selected: value_of("selected").map(String::from),
+        range: value_of("range").and_then(|range| {
+            let (from, to) = range.split_once("..")?;
+            Some(TimeRange { from: Time(parse_number(from)?), to: Time(parse_number(to)?) })
+        }),
     };
     Some((Moment { at, after: value_of("after").and_then(parse_number) }, options, view))
 }

@@ -115,6 +115,7 @@ fn options_round_trip() {
             slowed: chosen(1).then_some(30),
             told: chosen(3).then_some(12),
             selected: chosen(2).then(|| "data-event=7".into()),
+            range: chosen(1).then_some(crate::figures::clients::TimeRange { from: Time(2), to: Time(8) }),
         };
         let now = Moment { at: Time(7), after: chosen(3).then_some(2) };
         let link = Link { options, view, ..link_to(Recording::default(), Time(9), now) };
