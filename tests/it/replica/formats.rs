@@ -66,6 +66,7 @@ fn the_records_of_version_1_start_their_cluster() {
     world.write(2);
     world.run_until_all_agree();
     assert_eq!(world.nodes[1].list[..5], [1, 2, 3, 4, 7]);
+    assert!(world.nodes.iter().all(|node| node.restores > 0), "each specimen holds a snapshot");
     assert_eq!(world.status(0).voters().len(), 3);
     assert!(world.nodes.iter().all(|node| node.notices.is_empty() && node.errors.is_empty()));
 }
