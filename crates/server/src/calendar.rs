@@ -2,7 +2,7 @@
 //!
 //! A running cluster keeps its own time and ignores the calendar, which is the system clock. Each server keeps one
 //! [`Reading`] of both clocks in its folder, and each backup has one. A server compares its calendar only with its own
-//! reading, so it doesn't matter if the machines' calendars differ.
+//! reading, so it doesn't matter if the machines' calendars differ. [`outage`](super::outage) decides whose calendar counts.
 
 use std::fs;
 use std::io::{self, Write};
@@ -14,7 +14,8 @@ use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
 use super::event_loop::Handle;
-use super::storage::{sync_folders, write_failed};
+use super::rename::rename;
+use super::storage::sync_folders;
 use super::{log, private};
 use crate::live::codec;
 use crate::raft::{Micros, Time};
@@ -25,6 +26,7 @@ const DRAFT_FILE: &str = "disk.clock.new";
 /// A stored reading is replaced when it would be wrong by more than this.
 const MAX_ERROR: Micros = Micros::millis(50);
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);
+const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The cluster's time and the calendar at the same moment.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -73,33 +75,83 @@ impl Reading {
     }
 
     /// Replaces the reading in a server's folder, so that it survives a power cut.
-    pub fn store(self, folder: &Path) -> Result<(), String> {
-        let file = folder.join(READING_FILE);
-        let write = || -> io::Result<()> {
-            let mut draft = private::create_file(&folder.join(DRAFT_FILE))?;
-            draft.write_all(&codec::encode(&self))?;
-            draft.sync_all()?;
-            fs::rename(folder.join(DRAFT_FILE), &file)?;
-            sync_folders(&file)
-        };
-        write().map_err(|error| write_failed(&file, error))
+    pub fn store(self, folder: &Path) -> io::Result<()> {
+        let (draft_path, file) = (folder.join(DRAFT_FILE), folder.join(READING_FILE));
+        let mut draft = private::create_file(&draft_path)?;
+        draft.write_all(&codec::encode(&self))?;
+        draft.sync_all()?;
+        drop(draft);
+        rename(&draft_path, &file)?;
+        sync_folders(&file)
     }
 }
 
-/// Replaces a running server's reading whenever the calendar is set or the cluster's time is put forward. Otherwise the
-/// next start would count that jump as a part of the outage. Returns only if the reading can't be written.
-pub(super) async fn keep_reading_current(
-    node: &Handle,
+/// The reading in a running server's folder. No data depends on it, so a failure to write it is only reported.
+#[derive(Clone)]
+pub(super) struct ReadingFile {
     folder: PathBuf,
-    mut stored: Reading,
-) -> Result<(), String> {
-    loop {
-        sleep(CHECK_INTERVAL).await;
-        let reading = node.call(|node, uptime| Reading::take(node.time(uptime))).await;
-        if reading.disagrees_with(stored) {
-            let folder = folder.clone();
-            spawn_blocking(move || reading.store(&folder)).await.map_err(|error| error.to_string())??;
-            stored = reading;
+    /// The latest reading that was loaded or stored.
+    stored: Option<Reading>,
+    state: FileState,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FileState {
+    FromEarlierStart,
+    Written,
+    Failed,
+}
+
+impl ReadingFile {
+    pub fn load(folder: &Path) -> ReadingFile {
+        ReadingFile {
+            folder: folder.into(),
+            stored: Reading::load(folder),
+            state: FileState::FromEarlierStart,
+        }
+    }
+
+    pub fn reading(&self) -> Option<Reading> {
+        self.stored
+    }
+
+    fn differs_from(&self, reading: Reading) -> bool {
+        self.stored.is_none_or(|stored| stored.disagrees_with(reading))
+    }
+
+    pub fn replace(&mut self, reading: Reading) {
+        let Err(error) = reading.store(&self.folder) else {
+            (self.stored, self.state) = (Some(reading), FileState::Written);
+            return;
+        };
+        let file = self.folder.join(READING_FILE);
+        if self.differs_from(reading) {
+            // A wrong reading could make keys expire early, and a missing one can't.
+            let _ = fs::remove_file(&file);
+        }
+        if std::mem::replace(&mut self.state, FileState::Failed) != FileState::Failed {
+            log(format_args!(
+                "{} can't be written: {error}. The server goes on and keeps trying. Until that succeeds, it may \
+                 misjudge the length of an outage.",
+                file.display()
+            ));
+        }
+    }
+
+    /// Replaces the reading whenever the calendar is set or the cluster's time is put forward. Otherwise the next start
+    /// would count that jump as a part of the outage. Call it only when the node knows the time.
+    pub async fn keep_current(mut self, node: &Handle) {
+        loop {
+            let reading = node.call(|node, uptime| Reading::take(node.time(uptime))).await;
+            if self.state != FileState::Written || self.differs_from(reading) {
+                let mut file = self.clone();
+                let replaced = spawn_blocking(move || {
+                    file.replace(reading);
+                    file
+                });
+                self = replaced.await.unwrap_or(self);
+            }
+            sleep(if self.state == FileState::Failed { RETRY_INTERVAL } else { CHECK_INTERVAL }).await;
         }
     }
 }

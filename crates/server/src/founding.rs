@@ -9,10 +9,10 @@ use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
 use super::backup::{self, Backup, describe, inheritance};
-use super::calendar::Reading;
+use super::calendar::{READING_FILE, Reading};
 use super::log;
 use super::startup::{lacks_confirmed_writes, random_id, time_now};
-use super::storage::{Folder, Identity, Storage};
+use super::storage::{Folder, Identity, Storage, creation_failed};
 use crate::host::store_at;
 use crate::live::frame::Contact;
 use crate::live::settings::ClusterInfo;
@@ -60,8 +60,7 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
         return Err(format!("{} is to stay as it is; choose a --dir outside it", old.display()));
     }
     let new = lock_empty(new)?;
-    let scratch = tempfile::tempdir_in(&new.path)
-        .map_err(|error| format!("the folder {} can't be written to: {error}", new.path.display()))?;
+    let scratch = tempfile::tempdir_in(&new.path).map_err(|error| creation_failed(&new.path, error))?;
     let storage = Storage::open_copy(&folder, scratch.path())?;
     if lacks_confirmed_writes(&storage, &folder) {
         log(format_args!(
@@ -121,7 +120,7 @@ fn create_cluster(
     let prefix = Prefix { index: Index(store.applied()), term: Term(1), configuration };
     let snapshot = Some(Arc::new(Snapshot { prefix: prefix.clone(), data: store.to_snapshot().into() }));
     let disk = Durable { current_term: Term(1), voted_for: None, log: Log::after(prefix), snapshot };
-    now.store(&folder.path)?;
+    now.store(&folder.path).map_err(|error| creation_failed(&folder.path.join(READING_FILE), error))?;
     folder.create_disk(&identity, disk)?;
     Ok(describe(&store))
 }

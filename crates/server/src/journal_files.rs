@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
 
 use super::private;
+use super::rename::rename;
 use super::storage::{Folder, write_failed};
 use crate::live::codec;
 use crate::live::frame::Contact;
@@ -139,7 +140,7 @@ impl JournalFolder {
         private::create_folder(&self.0)?;
         let draft = self.0.join("new");
         private::create_file(&draft)?.write_all(checkpoint)?;
-        fs::rename(draft, self.file(epoch))?;
+        rename(&draft, &self.file(epoch))?;
         let mut size = 0;
         for (age, epoch) in self.epochs().into_iter().rev().enumerate() {
             size += self.file(epoch).metadata()?.len();

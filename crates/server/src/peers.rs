@@ -75,11 +75,19 @@ pub async fn watch(shared: Arc<Shared>, hints: Hints, marker: PathBuf) {
 
 /// Returns the statuses of the other servers of this cluster that answer at these addresses.
 async fn ask(shared: &Shared, own: &Status, addresses: impl Iterator<Item = String>) -> Vec<Status> {
+    ask_timed(shared, own, addresses).await.into_iter().map(|(status, _)| status).collect()
+}
+
+/// Like [`ask`], with the moment at which each answer arrived.
+pub(super) async fn ask_timed(
+    shared: &Shared,
+    own: &Status,
+    addresses: impl Iterator<Item = String>,
+) -> Vec<(Status, Instant)> {
     let addresses: BTreeSet<String> = addresses.filter(|address| *address != own.address).collect();
     let client = shared.client.clone();
     let answers = blocking(move || Ok(client.statuses(addresses))).await.unwrap_or_default();
-    let answers = answers.into_iter().map(|(status, _)| status);
-    answers.filter(|status| status.cluster.id == own.cluster.id).collect()
+    answers.into_iter().filter(|(status, _)| status.cluster.id == own.cluster.id).collect()
 }
 
 async fn learn(shared: &Shared, other: Status, is_joining: bool) {

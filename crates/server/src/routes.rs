@@ -19,7 +19,7 @@ use super::journal_files::{JournalFolder, Listing};
 use super::keys::{self, RequestOptions};
 use super::status::Status;
 use super::stopping::{Busy, Clients};
-use super::{backup, links, log, peers, stopping, store_errors};
+use super::{backup, links, log, outage, peers, stopping, store_errors};
 use crate::live::codec;
 use crate::live::gateway::Failure;
 use crate::live::merge::Liveness;
@@ -38,6 +38,8 @@ pub struct Shared {
     /// The address of the `raftarium cluster` that started this server, if one did.
     pub supervisor: Option<String>,
     pub clients: Clients,
+    /// The reading that the folder had before this start.
+    pub(super) reading: Option<Reading>,
 }
 
 type Server = State<Arc<Shared>>;
@@ -82,7 +84,9 @@ async fn execute(
 }
 
 async fn status(State(shared): Server) -> impl IntoResponse {
-    json(&Status { supervisor: shared.supervisor.clone(), ..shared.node.call(Status::of).await })
+    let status = shared.node.call(Status::of).await;
+    let claimed_time = status.claimed_time.map(|known| outage::claim(known, shared.reading));
+    json(&Status { supervisor: shared.supervisor.clone(), claimed_time, ..status })
 }
 
 /// Returns JSON that is easy to read in a terminal.

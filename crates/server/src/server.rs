@@ -21,7 +21,7 @@ use super::status::Status;
 use super::stopping::Clients;
 use super::storage::Folder;
 use super::{
-    PageFiles, audit, cache, calendar, listener, log, peers, redis, startup, stopping, terminal, viewer,
+    PageFiles, audit, cache, listener, log, outage, peers, redis, startup, stopping, terminal, viewer,
 };
 use crate::raft::{Micros, ServerId};
 
@@ -74,7 +74,7 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
     let ports = Ports::bind(listen, options)?;
     let address = options.advertise.clone().unwrap_or(ports.listen.to_string());
 
-    let Started { storage, node, started, reading, hints } =
+    let Started { storage, node, started, earlier_reading, reading_file, hints } =
         startup::start(options, &folder, &address, &client)?;
     let (journal, disk_id) = (JournalFolder::of(node.own_contact()), node.own_contact().disk_id);
     let (writer, links) = (JournalWriter::new(journal.clone()), Links::new(options.secret.clone()));
@@ -92,6 +92,7 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
         incoming_links,
         supervisor,
         clients,
+        reading: earlier_reading,
     });
     ports.serve(&shared, options);
     audit::spawn(shared.clone());
@@ -118,9 +119,16 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
     }
     tokio::spawn(peers::watch(shared.clone(), hints, folder.joining_marker()));
     tokio::spawn(report_leaders(node.clone(), options.supervisor.is_none()));
+    let timekeeper = shared.clone();
+    tokio::spawn(async move {
+        outage::confirm(&timekeeper).await;
+        let time = timekeeper.node.call(|node, uptime| node.time(uptime)).await;
+        outage::report_wrong_calendar(id, time, earlier_reading);
+        // The earlier reading has stayed until now, in case this server had to start again.
+        reading_file.keep_current(&timekeeper.node).await;
+    });
     tokio::select! {
         failure = tokio::spawn(event_loop.run()) => failure.map_err(|error| error.to_string())?,
-        failure = calendar::keep_reading_current(&node, folder.path.clone(), reading) => failure,
         () = async { interrupt.await; stopping::drain(&shared, true).await } => Ok(()),
     }
 }

@@ -7,19 +7,19 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use super::access::is_loopback;
-use super::calendar::Reading;
+use super::calendar::{Reading, ReadingFile};
 use super::client::Client;
 use super::journal_files::JournalFolder;
 use super::peers::Hints;
 use super::server::ServerOptions;
 use super::status::{Status, unix_time};
-use super::storage::{Folder, Identity, Storage, damage_message, write_failed};
+use super::storage::{Folder, Identity, Storage, creation_failed, damage_message, write_failed};
 use super::terminal::quote;
-use super::{log, private};
+use super::{log, outage, private};
 use crate::live::codec::{self, BlockError};
-use crate::live::frame::{Contact, Contacts};
+use crate::live::frame::Contact;
 use crate::live::journal::{Checkpoint, Record, Segment};
-use crate::live::node::Node;
+use crate::live::node::{MAX_REPLAYED_OUTAGE, Node};
 use crate::raft::configuration::Configuration;
 use crate::raft::server::Durable;
 use crate::raft::{Micros, Time};
@@ -28,8 +28,6 @@ use crate::store::Store;
 
 /// Calendars that differ by more seconds than this get a warning.
 const MAX_CALENDAR_DIFFERENCE: u64 = 60;
-/// After a longer outage the replay begins again, so that it doesn't consist mostly of waiting.
-const MAX_REPLAYED_OUTAGE: Micros = Micros::millis(60_000);
 
 /// Returns a new id for a cluster or a disk. It has 53 bits, so that it is exact in JSON.
 pub(super) fn random_id() -> u64 {
@@ -42,8 +40,9 @@ pub(super) struct Started {
     pub node: Node,
     /// The moment at which the node's uptime was zero.
     pub started: Instant,
-    /// The reading that is stored in its folder.
-    pub reading: Reading,
+    /// The reading that its folder had before this start.
+    pub earlier_reading: Option<Reading>,
+    pub reading_file: ReadingFile,
     pub hints: Hints,
 }
 
@@ -59,6 +58,7 @@ pub(super) fn check_has_cluster(options: &ServerOptions) -> Result<(), String> {
         "{} holds no server. If {id} has run before, name its folder with --dir; if that is lost, `remove {id}` and \
          join with a new name. Otherwise:\n  \
          to join a cluster, add --join HOST:PORT\n  \
+         to go on from a backup, first run `raftarium restore FILE --name {id} --dir {folder}`\n  \
          to found a new cluster, first run `raftarium init --name {id} --dir {folder}{settings}`",
         whole_path.display()
     ))
@@ -119,20 +119,20 @@ pub(super) fn start(
     (own.starts, own.address, own.folder) =
         (own.starts + 1, address.into(), folder.path.to_string_lossy().into());
     storage.write(Vec::new(), Some(contacts))?;
-    // While a server runs on, this machine's calendar isn't needed, and can't make keys expire early.
-    let was_outage = !peers.iter().any(|(peer, _)| knows_the_time(peer, &storage.identity));
-    let earlier_reading = Reading::load(&folder.path).filter(|_| was_outage);
-    let (node, started) = start_node(&storage, last, peers, earlier_reading, options.clock_ahead)?;
-    let reading = Reading::take(node.time(Micros(started.elapsed().as_micros() as u64)));
-    reading.store(&folder.path)?;
-    Ok(Started { storage, node, started, reading, hints })
-}
-
-/// Whether another server's time includes the time for which this one was down. That is so if it is still the process
-/// that this server knew, or if it has a leader, whose majority has compared its clocks.
-fn knows_the_time(peer: &Status, own: &Identity) -> bool {
-    let starts = |contacts: &Contacts| contacts.get(&peer.server).map(|contact| contact.starts);
-    peer.leader.is_some() || starts(&peer.contacts) == starts(&own.contacts)
+    let mut reading_file = ReadingFile::load(&folder.path);
+    let earlier_reading = reading_file.reading();
+    let is_time_known = peers.iter().any(|(peer, _)| peer.claimed_time.is_none());
+    let (_, configuration) = storage.disk.log.configuration_at(storage.disk.log.last_index());
+    let is_lone_voter = configuration.all_voters() == [server].into();
+    // A server that knows the time outranks any calendar, and only a lone voter is a majority by itself.
+    let trusted = earlier_reading.filter(|_| is_lone_voter && !is_time_known);
+    let (mut node, started) = start_node(&storage, last, peers, trusted, options.clock_ahead)?;
+    if is_time_known || is_lone_voter {
+        reading_file.replace(Reading::take(node.time(Micros(started.elapsed().as_micros() as u64))));
+    } else {
+        node.await_time();
+    }
+    Ok(Started { storage, node, started, earlier_reading, reading_file, hints })
 }
 
 /// Fails if `--join` names another cluster, unless this server's own cluster needs it.
@@ -200,7 +200,7 @@ fn create_joining_disk(
         return Err(format!("other machines can't reach {address}; choose an address with --listen"));
     }
     member.cluster.check_unchanged(&options.settings)?;
-    private::create_file(&folder.joining_marker()).map_err(|error| write_failed(&folder.path, error))?;
+    private::create_file(&folder.joining_marker()).map_err(|error| creation_failed(&folder.path, error))?;
     let mut contacts = member.contacts.clone();
     contacts.insert(id, Contact { disk_id: random_id(), ..Contact::default() });
     let identity = Identity { cluster: member.cluster.clone(), server: id, contacts };
@@ -251,7 +251,7 @@ fn start_node(
     );
     let (time, epoch) =
         known.into_iter().fold((Time(0), Time(0)), |max, it| (max.0.max(it.0), max.1.max(it.1)));
-    let outage = reading.map_or(Micros(0), |reading| reading.time_now().max(time) - time);
+    let outage = outage::claim(time, reading) - time;
     let at = time + outage + ahead + Micros(1);
     // No replay can cross a gap in the journal, so a gap begins a new epoch.
     let has_gap = own.is_none() && (storage.written > 0 || !journal.epochs().is_empty());
@@ -339,8 +339,8 @@ fn calendar_warning(own: u64, other: u64, name: &str) -> Option<String> {
     };
     let direction = if own > other { "ahead of" } else { "behind" };
     Some(format!(
-        "This machine's clock is {amount} {direction} that of {name}. The cluster keeps its own time, so the \
-         difference makes no key expire early."
+        "This machine's clock is {amount} {direction} that of {name}. The cluster keeps its own time, and counts \
+         an outage only as far as a majority of the voters confirms it."
     ))
 }
 

@@ -38,6 +38,10 @@ pub struct Status {
     pub uptime: Micros,
     /// The cluster's own time.
     pub time: Time,
+    /// The cluster's time by this machine's calendar, while the server waits for others to confirm an outage. `None`
+    /// once it knows the time.
+    #[serde(default)]
+    pub claimed_time: Option<Time>,
     /// This machine's calendar, in seconds since 1970.
     pub unix_time: u64,
     pub epoch: Time,
@@ -96,6 +100,8 @@ impl Status {
             version: crate::version::VERSION.into(),
             uptime,
             time: node.time(uptime),
+            // The route `/status` adds the outage.
+            claimed_time: node.awaits_time().then(|| node.time(uptime)),
             unix_time: unix_time(),
             epoch: current.epoch,
             cluster: current.cluster.clone(),
@@ -116,6 +122,10 @@ impl Status {
 
     pub fn is_member(&self, id: ServerId) -> bool {
         self.voters.contains(&id) || self.learners.contains(&id)
+    }
+
+    pub(super) fn disk_id(&self) -> Option<u64> {
+        self.contacts.get(&self.server).map(|contact| contact.disk_id)
     }
 
     /// Returns the addresses of all servers that ever joined.

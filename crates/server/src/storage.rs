@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use super::calendar::READING_FILE;
 use super::journal_files::JournalFolder;
+use super::rename::rename;
 use super::write_ahead::WriteAheadLog;
 use super::{log, private};
 use crate::live::codec;
@@ -34,6 +35,7 @@ const DISK_FILE: &str = "disk.redb";
 const LOG_FILE: &str = "disk.wal";
 const DRAFT_FILE: &str = "disk.new";
 const LOCK_FILE: &str = "lock";
+const REPEAT: &str = "mend this and run the same command again";
 const IDENTITY: TableDefinition<(), &[u8]> = TableDefinition::new("identity");
 /// The key is the number of writes up to and including the record.
 const RECORDS: TableDefinition<u64, &[u8]> = TableDefinition::new("records");
@@ -76,7 +78,7 @@ pub struct Folder {
 impl Folder {
     /// Locks a folder, after creating it if necessary, and makes the data in it private.
     pub fn lock(path: &Path) -> Result<Folder, String> {
-        let failed = |error| format!("the folder {} can't be written to: {error}", path.display());
+        let failed = |error| format!("the folder {} can't be written to: {error}; {REPEAT}", path.display());
         private::create_folder(path).map_err(failed)?;
         let lock = private::create_file(&path.join(LOCK_FILE)).map_err(failed)?;
         for _ in 0..MAX_LOCK_ATTEMPTS {
@@ -130,7 +132,7 @@ impl Folder {
         Folder::disk_file(&self.path).exists()
     }
 
-    /// Writes a new disk. It appears at once and whole, or not at all.
+    /// Writes a new disk. It appears at once and whole, or not at all, so the caller's command can be repeated.
     pub(crate) fn create_disk(&self, identity: &Identity, disk: Durable) -> Result<(), String> {
         let (draft, file) = (self.path.join(DRAFT_FILE), Folder::disk_file(&self.path));
         let create = || -> Fallible<()> {
@@ -139,10 +141,14 @@ impl Folder {
             let database = Database::create(&draft)?;
             commit(&database, Some(identity), Some((0, DiskRecord::Whole(disk))), false)?;
             database.close()?;
-            fs::rename(&draft, &file)?;
-            Ok(sync_folders(&file)?)
+            rename(&draft, &file)?;
+            Ok(sync_folders(&file).inspect_err(|_| _ = fs::remove_file(&file))?)
         };
-        create().map_err(|error| write_failed(&file, error))
+        create().map_err(|error| {
+            // It may be what fills the disk.
+            let _ = fs::remove_file(&draft);
+            creation_failed(&file, error)
+        })
     }
 }
 
@@ -230,7 +236,7 @@ impl Storage {
             // `fs::copy` would keep the permissions of a read-only file.
             let copied =
                 File::open(&from).and_then(|mut from| io::copy(&mut from, &mut private::create_file(&to)?));
-            copied.map_err(|error| format!("{} can't be copied: {error}", from.display()))?;
+            copied.map_err(|error| format!("{} can't be copied: {error}; {REPEAT}", from.display()))?;
         }
         let (copy_name, name) = (copy.path.to_string_lossy(), folder.path.to_string_lossy());
         Storage::open(&copy).map_err(|why| why.replace(&*copy_name, &name))
@@ -395,6 +401,11 @@ pub fn write_failed(file: &Path, error: impl Display) -> String {
         "{} can't be written: {error}. Nothing that was confirmed is lost: mend this and start the server again",
         file.display()
     )
+}
+
+/// Returns the message for a file of a new server that can't be written. There is no server to start yet.
+pub(crate) fn creation_failed(file: &Path, error: impl Display) -> String {
+    format!("{} can't be written: {error}. No server was created: {REPEAT}", file.display())
 }
 
 /// Returns the message for a disk that can't be trusted.

@@ -8,7 +8,7 @@ use crate::listing::list_temporary_folder;
 use crate::program::program;
 
 #[test]
-fn a_server_without_data_names_both_ways_and_leaves_nothing_behind() {
+fn a_server_without_data_names_each_way_and_leaves_nothing_behind() {
     with_env(|env| {
         fs::create_dir(env.path("empty")).unwrap();
         for (options, init) in [
@@ -66,5 +66,30 @@ fn init_refuses_a_folder_that_has_or_had_a_server() {
         fs::rename(env.path("disk"), env.path("data/s1/disk.redb")).unwrap();
         let _server = env.serve(1, "");
         assert_eq!(env.run(1, "GET x"), "\"1\"");
+    });
+}
+
+#[test]
+fn a_failed_founding_advises_repeating_its_command() {
+    with_env(|env| {
+        let server = env.serve(1, "");
+        env.run(1, "SET kept 1");
+        env.raftarium(&format!("backup b --connect {}", env.address(1))).ends_with(0);
+        drop(server);
+        let cases = [
+            ("init", "disk.new"),
+            ("restore b", "disk.new"),
+            ("restore b", "disk.clock.new"),
+            ("recover data/s1", "disk.wal"),
+        ];
+        for (n, (command, file)) in cases.into_iter().enumerate() {
+            let (command, obstacle) =
+                (format!("{command} --dir new{n}"), env.path(&format!("new{n}/{file}")));
+            fs::create_dir_all(&obstacle).unwrap();
+            assert_contains(&env.raftarium(&command).ends_with(2), "run the same command again");
+            assert_contains(&env.try_serve(1, &format!("--dir new{n}")).ends_with(2), "raftarium restore");
+            fs::remove_dir(obstacle).unwrap();
+            env.raftarium(&command).ends_with(0);
+        }
     });
 }

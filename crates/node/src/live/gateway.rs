@@ -177,6 +177,11 @@ impl Gateway {
         self.open.values_mut().for_each(|request| request.give_up_at = request.give_up_at.min(deadline));
     }
 
+    /// Keeps a jump of the clock from using up the time of the open requests.
+    pub(super) fn skip_time(&mut self, by: Micros) {
+        self.open.values_mut().for_each(|request| request.give_up_at = request.give_up_at + by);
+    }
+
     /// Takes requests again, unless the server is stopping.
     pub(super) fn reopen(&mut self) {
         self.refusal.take_if(|it| *it != Failure::Stopping);

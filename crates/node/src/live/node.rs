@@ -34,6 +34,8 @@ use segments::SegmentSize;
 
 /// The size of the applied commands at which a snapshot replaces them, unless the last snapshot is larger.
 const MAX_LOG_BYTES: usize = 256 << 10;
+/// After a longer outage the replay begins again, so that it doesn't consist mostly of waiting.
+pub const MAX_REPLAYED_OUTAGE: Micros = Micros::millis(60_000);
 const DIGEST_INTERVAL: Micros = Micros::millis(2000);
 const GOSSIP_INTERVAL: Micros = Micros::millis(500);
 
@@ -63,6 +65,8 @@ pub struct Node {
     settings: Settings,
     /// The cluster's time at which the caller's clock showed zero.
     clock_origin: Time,
+    /// Whether its time may still lack an outage.
+    awaits_time: bool,
     contacts: Contacts,
     gateway: Gateway,
     disks: KnownDisks,
@@ -107,6 +111,7 @@ impl Node {
             current: checkpoint,
             settings,
             clock_origin: at,
+            awaits_time: false,
             contacts,
             disks: KnownDisks::default(),
             asked: BTreeMap::new(),
@@ -164,6 +169,35 @@ impl Node {
         (self.clock_origin + uptime).max(self.current.at)
     }
 
+    /// Makes a node that has just started send no Raft messages, because its time may lack an outage. That lasts until
+    /// it receives one, or until [`confirm_time`](Node::confirm_time). A lone voter would still elect itself.
+    pub fn await_time(&mut self) {
+        self.awaits_time = true;
+    }
+
+    pub fn awaits_time(&self) -> bool {
+        self.awaits_time
+    }
+
+    /// Ends the wait for the time, and puts the clock forward to `time` if it is behind.
+    pub fn confirm_time(&mut self, time: Time, uptime: Micros) {
+        if self.skip_to(time, uptime) > MAX_REPLAYED_OUTAGE {
+            self.save(uptime);
+        }
+        (self.awaits_time, self.gossip_at) = (false, self.current.at);
+    }
+
+    /// Puts the clock forward if it is behind, and returns by how much.
+    fn skip_to(&mut self, time: Time, uptime: Micros) -> Micros {
+        let behind = time - self.time(uptime);
+        if behind > Micros(0) {
+            self.clock_origin = self.clock_origin + behind;
+            self.gateway.skip_time(behind);
+            self.handle(JournalEvent::Skipped(behind), time);
+        }
+        behind
+    }
+
     /// Returns the uptime by which [`poll`](Node::poll) must be called again.
     pub fn next_deadline(&self) -> Micros {
         let timers = [self.host().server.next_deadline(), self.gateway.next_deadline()];
@@ -172,11 +206,7 @@ impl Node {
 
     /// Handles a frame from another server.
     pub fn receive(&mut self, Frame { from, sent_at, epoch, body }: Frame, uptime: Micros) {
-        let behind = sent_at + Micros(1) - self.time(uptime);
-        if behind > Micros(0) {
-            self.clock_origin = self.clock_origin + behind;
-            self.handle(JournalEvent::Skipped(behind), sent_at + Micros(1));
-        }
+        self.skip_to(sent_at + Micros(1), uptime);
         let now = self.time(uptime);
         if epoch > self.current.epoch {
             self.handle(JournalEvent::Alive, now);
@@ -186,6 +216,8 @@ impl Node {
             FrameBody::Gossip { contacts, faults } => self.merge_gossip(contacts, faults, now),
             _ if self.current.faults.cuts.contains(&(from, self.current.server)) => {}
             FrameBody::Raft { nth, message } => {
+                // The sender knows the time, or it wouldn't have sent this.
+                self.awaits_time = false;
                 if matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_)) {
                     self.heard_leader_at = now;
                     self.segment.is_receiving_snapshot = matches!(message, Message::InstallSnapshot(_));
@@ -350,6 +382,9 @@ impl Node {
 
     fn send(&mut self, to: ServerId, body: FrameBody) {
         let Checkpoint { server: from, at: sent_at, epoch, ref faults, .. } = self.current;
+        if self.awaits_time && matches!(body, FrameBody::Raft { .. }) {
+            return;
+        }
         if matches!(body, FrameBody::Gossip { .. }) || !faults.cuts.contains(&(from, to)) {
             self.output.frames.push((to, Frame { from, sent_at, epoch, body }));
         }
