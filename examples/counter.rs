@@ -1,6 +1,7 @@
 //! A replicated counter with its own state machine (a number), transport (channels) and storage (a list).
 //!
-//! Three threads each add 1 a thousand times, and all count 3,000. Run it with `cargo run --example counter`.
+//! Three threads each add 1 a thousand times, and all count 3,000. Run it with
+//! `cargo run --example counter -- --init`.
 
 use std::hash::{BuildHasher, RandomState};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
@@ -14,23 +15,42 @@ const IDS: [&str; 3] = ["0", "1", "2"];
 const TOTAL: u64 = 3000;
 
 fn main() {
+    if !std::env::args().any(|word| word == "--init") {
+        // With a real disk, every start but the cluster's first goes on from the stored records, without the flag.
+        return eprintln!("This example stores nothing between runs. Add --init to found a new cluster.");
+    }
+    run_all(Some(IDS[0]));
+}
+
+/// Runs the three nodes. `initialized` is the one that founds their cluster, if they are to found one.
+fn run_all(initialized: Option<&str>) {
     let (links, inboxes): (Vec<_>, Vec<_>) = IDS.map(|_| channel()).into_iter().unzip();
     let (links, finished) = (&links, &AtomicUsize::new(0));
     std::thread::scope(|threads| {
         for (id, inbox) in IDS.into_iter().zip(inboxes) {
-            threads.spawn(move || println!("node {id} counts {}", run(id, &inbox, links, finished)));
+            let init = initialized == Some(id);
+            threads.spawn(move || println!("node {id} counts {}", run(id, init, &inbox, links, finished)));
         }
     });
 }
 
 /// Runs one node until all have counted to the total, and returns its count.
-fn run(id: &str, inbox: &Receiver<Packet>, links: &[Sender<Packet>], finished: &AtomicUsize) -> u64 {
+fn run(
+    id: &str,
+    init: bool,
+    inbox: &Receiver<Packet>,
+    links: &[Sender<Packet>],
+    finished: &AtomicUsize,
+) -> u64 {
     let started = Instant::now();
     let now = || Time(started.elapsed().as_micros() as u64);
     let (mut count, mut disk, mut is_finished) = (0, Vec::new(), false);
     let seed = RandomState::new().hash_one(id);
-    // Several listed founders found their cluster together. A node without such a list needs `initialize`.
     let mut node = Replica::start(id, Settings::default().founders(IDS), &disk, seed, now()).unwrap();
+    if init {
+        // Only on request, and never because the disk is empty: it may have been lost.
+        node.initialize().unwrap();
+    }
     (0..TOTAL / 3).for_each(|ticket| node.propose(ticket, &[1]));
     while finished.load(Relaxed) < IDS.len() && started.elapsed() < Duration::from_secs(120) {
         for event in node.poll(now()) {
@@ -62,5 +82,5 @@ fn run(id: &str, inbox: &Receiver<Packet>, links: &[Sender<Packet>], finished: &
 
 #[test]
 fn every_node_counts_every_command_once() {
-    main();
+    run_all(Some(IDS[0]));
 }

@@ -33,6 +33,7 @@ async function raftarium(id, appends) {
   node.subscribe('send', ({ to, message }) => carry(id, to, message));
   inboxes[id] = node.receive;
   await node.dispatch('serviceStarted', { node: { id } });
+  if (id === IDS[0]) await node.initialize();
   return { leads: () => node.getRole() === RaftRole.LEADER, submit: (command) => succeeds(node.propose(command)) };
 }
 

@@ -27,6 +27,7 @@ import type {
  * const raft = new Raft({ cluster: ['a', 'b', 'c'], persistAgent, stateMachine: { apply, snapshot, restore } });
  * raft.subscribe('send', ({ to, message }) => post(to, message)); // at the other end: raft.receive(message)
  * await raft.dispatch('serviceStarted', { node: { id: 'a' } });
+ * if (process.argv.includes('--init')) await raft.initialize(); // at one node, at the cluster's first start
  * const total = await raft.propose(5);
  * ```
  */
@@ -44,8 +45,8 @@ export class Raft<Command = any, Result = any> {
   }
 
   /**
-   * Lets this empty node found a new cluster: alone, or with the nodes that it has greeted. Call it after
-   * `serviceStarted`, and only at the cluster's very first start. A `cluster` of several founders needs no call.
+   * Lets this empty node found a new cluster: with the listed founders, or with the nodes that it has greeted. Call it
+   * at one node, after `serviceStarted`, and only at the cluster's very first start.
    *
    * It doesn't wait for the founding, as `read` does. It rejects if the node started from a stored cluster.
    */

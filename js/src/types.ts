@@ -59,7 +59,7 @@ export interface RaftPersistAgent {
 
 export type RaftOptions<Command = any, Result = any> = {
   persistAgent: RaftPersistAgent;
-  /** The founders. Every node gets the same list. With one founder or no list, the first start needs `initialize`. */
+  /** The founders. Every node gets the same list. The first start needs `initialize` at one of them. */
   cluster?: readonly RaftNodeId[];
   /** Whether the cluster exists already. A node without a stored state then never founds one, and waits for a leader. */
   join?: boolean;

@@ -1,4 +1,4 @@
-// An empty node founds a cluster alone or by greeting only after `initialize`.
+// An empty node founds a cluster only after `initialize`.
 
 import assert from 'node:assert/strict';
 import { Raftq } from 'raftarium';
@@ -9,6 +9,7 @@ const initializes = false;
 for (const [how, ids, cluster] of [
   ['alone', 'a', undefined],
   ['as the only listed founder', 'a', ['a']],
+  ['as one of three listed founders', 'abc', [...'abc']],
   ['by greeting', 'abc', undefined],
 ]) {
   scenario(`an empty node says that it needs initialize to found a cluster ${how}`, async (world) => {
@@ -44,9 +45,19 @@ scenario('the reason for waiting goes to the console if nobody listens', async (
   assert.match(lines.join(), /^raftarium: this node's storage is empty.*`initialize`/);
 });
 
-scenario('several listed founders need no call', async (world) => {
+scenario('a majority of listed founders that starts empty founds no second cluster', async (world) => {
+  await world.three();
+  await world.write('old');
+  await world.agree(1);
+  for (const id of 'abc') await world.kill(id);
+  const disks = new Map(world.disks);
+  for (const id of 'bc') world.disks.delete(id);
+  for (const id of 'bc') await world.start(id, { cluster: [...'abc'], initializes });
+  assert(await world.waitsInVain(world.nodes.get('b').read()));
+  for (const id of 'bc') await world.kill(id);
+  world.disks = disks;
   await world.three({ initializes });
-  assert.equal(await world.write(1), 1);
+  assert.equal(await world.write('new'), 2);
 });
 
 scenario('a founder that lost its storage founds nothing, even as the same object', async (world) => {

@@ -31,8 +31,8 @@ async function ask(port, route, body) {
 
 test('the counter survives killing the leader, and then all processes', PATIENT, async (context) => {
   const [ports, folder, children] = [await freePorts(4), newFolder(), new Map()];
-  const start = (port) => {
-    const words = [path.join(project, 'examples/http/server.js'), folder, port, ...ports];
+  const start = (port, ...flags) => {
+    const words = [path.join(project, 'examples/http/server.js'), folder, port, ...ports, ...flags];
     children.set(port, spawn(process.execPath, words, { stdio: ['ignore', 'ignore', 'inherit'] }));
   };
   const kill = (port) => children.get(port).kill('SIGKILL') && once(children.get(port), 'exit');
@@ -57,7 +57,8 @@ test('the counter survives killing the leader, and then all processes', PATIENT,
     assert.deepEqual([count & confirmed, count & ~tried], [confirmed, 0]);
   }
 
-  ports.forEach(start);
+  start(ports[0], '--init');
+  for (const port of ports.slice(1)) start(port);
   for (const port of ports) await add(port);
   const leader = await insist(ports[0], 'leader');
   await kill(leader);
@@ -65,6 +66,6 @@ test('the counter survives killing the leader, and then all processes', PATIENT,
   start(leader);
   await check(leader);
   await Promise.all(ports.map(kill));
-  ports.forEach(start);
+  for (const port of ports) start(port);
   for (const port of ports) await check(port);
 });

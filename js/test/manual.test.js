@@ -28,6 +28,6 @@ test("the manual's counter counts, and goes on when it is run again", PATIENT, (
   const [, example] = readFileSync(path.join(checkout, 'docs/library.md'), 'utf8').match(/```js\r?\n(.*?)```/s);
   const words = ['--input-type=module', '--eval', OTHER_NODES + example + ENDING];
   const options = { ...PATIENT, cwd: newFolder(), encoding: 'utf8' };
-  const run = () => execFileSync(process.execPath, words, options).trim();
-  assert.deepEqual([run(), run()], ['5 5', '10 10']);
+  const run = (...flags) => execFileSync(process.execPath, [...words, '--', ...flags], options).trim();
+  assert.deepEqual([run('--init'), run()], ['5 5', '10 10']);
 });

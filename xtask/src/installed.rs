@@ -78,7 +78,8 @@ fn run_counter(line: &str, project: &Path) -> Outcome {
     run(cargo(&[]).args(words).current_dir(project))?;
     let copied = fs::copy(root().join("examples/counter.rs"), project.join("src/main.rs"));
     copied.map_err(|error| format!("examples/counter.rs: {error}"))?;
-    run(cargo(&["run", "--target-dir"]).arg(root().join(TARGET_FOLDER).join("library")).current_dir(project))
+    let target = root().join(TARGET_FOLDER).join("library");
+    run(cargo(&["run", "--target-dir"]).arg(target).args(["--", "--init"]).current_dir(project))
 }
 
 /// Installs the last commit with the README's command, and tests the program. The browser starts on the page in `page`.

@@ -28,6 +28,7 @@
 //! let mut nodes = [start("ada")?, start("bob")?, start("eve")?];
 //! let (mut counts, mut disks) = ([0_u64; 3], [vec![], vec![], vec![]]);
 //!
+//! nodes[0].initialize()?; // at one founder, and only at the cluster's very first start
 //! nodes[1].propose(1, &[5]); // at any node, even before there is a leader
 //! for now in (0..2_000).map(|millis| Time(millis * 1_000)) {
 //!     for n in 0..3 {

@@ -23,8 +23,8 @@
 //! 7. **Restart** with an empty state machine, the stored records in their order, and a new random seed. Never start
 //!    two nodes with one id, or one from an older copy of its records. Lock the storage, as with `File::try_lock`.
 //! 8. **Log** each [`Event::Notice`]. After one that [is fatal](Notice::is_fatal), end the node and keep its records.
-//! 9. **Found once.** Unless you list several [founders](Settings::founders), call [`initialize`](Replica::initialize)
-//!    at the cluster's first start. Never call it just because there are no records: they may have been lost.
+//! 9. **Found once.** Call [`initialize`](Replica::initialize) at one node, when a person asks for a new cluster.
+//!    Never call it just because there are no records: they may have been lost.
 //!
 //! # The names in the JavaScript package
 //!

@@ -1,17 +1,22 @@
 // One of four processes that keep a counter over HTTP. Any three of them suffice. A node's id is its port.
 //
-//   node server.js FOLDER PORT PORTS...
+//   node server.js FOLDER PORT PORTS... [--init]
 //
-//   for port in 5050 5051 5052 5053; do node server.js data $port 5050 5051 5052 5053 & done
+// Give --init to one of them, and only at the cluster's very first start:
+//
+//   node server.js data 5050 5050 5051 5052 5053 --init &
+//   for port in 5051 5052 5053; do node server.js data $port 5050 5051 5052 5053 & done
 //   curl --header 'Content-Type: application/json' --data 5 127.0.0.1:5051/add
 //   curl 127.0.0.1:5052/count
 
 import http from 'node:http';
 import { json } from 'node:stream/consumers';
+import { parseArgs } from 'node:util';
 import { fileAgent, Raft } from 'raftarium';
 
-const folder = process.argv[2];
-const [id, ...cluster] = process.argv.slice(3).map(Number);
+const { values, positionals } = parseArgs({ options: { init: { type: 'boolean' } }, allowPositionals: true });
+const [folder, ...ports] = positionals;
+const [id, ...cluster] = ports.map(Number);
 
 let count = 0;
 const raft = new Raft({
@@ -46,6 +51,8 @@ async function answer(request) {
 
 const { started } = await raft.dispatch('serviceStarted', { node: { id } });
 if (!started) process.exit(1);
+// It is refused if the cluster is stored, so the flag can't stay in a start script.
+if (values.init) await raft.initialize();
 
 http
   .createServer(async (request, response) => {

@@ -42,4 +42,6 @@ const started = takeId()
   .then((id) => raft.dispatch('serviceStarted', { node: { id } }))
   .then(({ error }) => (error ? postMessage(['status', error.message]) : showRole()));
 
-onmessage = ({ data }) => started.then(() => raft.propose(data)).catch(console.error);
+// Only a person founds the cluster. A node with empty storage can't tell whether the browser has cleared it.
+const carryOut = (request) => (request === 'init' ? raft.initialize() : raft.propose(request));
+onmessage = ({ data }) => started.then(() => carryOut(data)).catch((error) => postMessage(['status', error.message]));

@@ -14,6 +14,7 @@ test("the counter of examples/tabs survives closing the leader's tab", PATIENT, 
   const allCount = (tabs, count) => Promise.all(tabs.map((tab) => shows(tab, 'count', new RegExp(`^${count}$`))));
   const tabs = [];
   while (tabs.length < 3) tabs.push(await open(`${example}/index.html`));
+  await tabs[1].click('#init');
   for (const tab of tabs) await tab.click('#add');
   await allCount(tabs, 3);
   const leader = await Promise.any(tabs.map((tab) => shows(tab, 'status', 'leader').then(() => tab)));

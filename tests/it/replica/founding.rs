@@ -1,4 +1,4 @@
-//! An empty node founds a cluster alone or by greeting only after `initialize`.
+//! An empty node founds a cluster only after `initialize`.
 
 use raftarium::replica::{InitializeError, Notice, Settings};
 
@@ -14,7 +14,7 @@ fn empty_nodes(nodes: usize, settings: Settings) -> World {
 
 #[test]
 fn an_empty_node_says_why_it_waits_until_it_is_initialized() {
-    for (nodes, founders) in [(1, 0), (1, 1), (3, 0)] {
+    for (nodes, founders) in [(1, 0), (1, 1), (3, 0), (2, 2), (3, 3)] {
         let mut world = empty_nodes(nodes, settings(founders));
         (0..nodes).for_each(|node| world.greet_all(node));
         let early = world.propose(0);
@@ -111,8 +111,46 @@ fn the_settings_may_forbid_founding() {
 }
 
 #[test]
-fn several_listed_founders_need_no_call() {
-    let mut world = empty_nodes(2, settings(2));
+fn calls_at_any_of_the_listed_founders_found_one_cluster() {
+    let callers: [&[usize]; 3] = [&[2], &[1, 2], &[2, 1, 0]];
+    for (callers, pause) in
+        callers.into_iter().flat_map(|it| [0, 149, 200, 300, 900].map(|pause| (it, pause)))
+    {
+        let mut world = empty_nodes(3, settings(3));
+        for node in callers {
+            assert_eq!(world.replica(*node).initialize(), Ok(()));
+            world.propose(*node);
+            world.run(pause);
+        }
+        world.run_until_all_agree();
+        assert!(world.nodes.iter().all(|node| node.list.len() == callers.len()), "{callers:?}, {pause} ms");
+        assert!(world.nodes.iter().all(|node| node.notices.is_empty()), "{callers:?}, {pause} ms");
+    }
+}
+
+#[test]
+fn a_majority_of_the_listed_founders_is_enough_and_needs_no_second_call() {
+    let mut world = empty_nodes(3, settings(3));
+    (1..3).for_each(|node| world.kill(node));
+    world.replica(0).initialize().unwrap();
+    world.run(10);
+    (0..2).for_each(|node| world.start(node));
     world.write(1);
-    assert_eq!(world.replica(0).initialize(), Ok(()));
+}
+
+#[test]
+fn emptied_founders_elect_nobody_even_after_they_have_heard_of_their_cluster() {
+    let mut world = World::running(3, settings(3));
+    let kept = world.nodes[0].list.clone();
+    world.initializes = false;
+    (1..3).for_each(|node| world.kill(node));
+    world.run(1000);
+    (1..3).for_each(|node| world.wipe(node));
+    world.run_until("a call for votes", |world| (1..3).all(|node| world.status(node).cluster().is_some()));
+    world.kill(0);
+    world.run(5000);
+    assert_eq!(world.find_leader(), None);
+    world.start(0);
+    world.write(1);
+    assert!(world.nodes[1].list.starts_with(&kept));
 }

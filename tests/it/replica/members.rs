@@ -69,7 +69,8 @@ fn two_clusters_with_data_stay_apart() {
 fn the_founders_identify_a_cluster_in_any_order() {
     let cluster = |ids: &[&str]| {
         let settings = Settings::default().founders(ids.iter().copied());
-        Replica::start("a", settings, &[], ids.len() as u64, Time(0)).unwrap().status().cluster()
+        let mut replica = Replica::start("a", settings, &[], ids.len() as u64, Time(0)).unwrap();
+        replica.initialize().ok().and(replica.status().cluster())
     };
     assert_eq!(cluster(&["a", "b", "c"]), cluster(&["c", "a", "b", "a"]));
     assert_ne!(cluster(&["a", "b", "e"]), cluster(&["a", "c", "d"]));

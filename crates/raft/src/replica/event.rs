@@ -182,8 +182,8 @@ impl Display for Notice {
                 write!(f, "node {id} has another history, because nodes were started empty or from old copies")
             }
             Notice::OtherFounders => f.write_str(
-                "the list of founders differs from that of the stored cluster, in which this node stays. Empty nodes \
-                 with this list would found a second cluster: restore the list, and add nodes one by one instead",
+                "the list of founders differs from that of the stored cluster, in which this node stays. Initializing \
+                 an empty node with this list would found a second cluster: restore the list, and add nodes one by one instead",
             ),
             Notice::SlowHeartbeat => f.write_str(
                 "the heartbeat isn't shorter than the shortest election timeout, so leaders will keep changing",

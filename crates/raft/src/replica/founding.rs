@@ -1,19 +1,21 @@
 //! Founding a cluster, and what a node does when it meets another one.
 //!
 //! A cluster has an identity, which every packet carries. Its founders are entry 1 of the log, so later members learn
-//! them too (D 4.4 begins with a single founder). Listed founders all write the same entry. Without a list, the nodes
-//! ask each other first, which Raft doesn't cover: nodes that can't reach each other may found two clusters, which then
-//! stay apart.
+//! them too (D 4.4 begins with a single founder). All listed founders that are initialized write the same entry. Without
+//! a list, the nodes ask each other first, which Raft doesn't cover: nodes that can't reach each other may found two
+//! clusters, which then stay apart.
 //!
-//! An empty node can't tell a new cluster from one whose storage it has lost. So it founds a cluster alone, or with the
-//! nodes that it has greeted, only after [`Replica::initialize`]. Several listed founders need no such call, because
-//! one of them can elect no leader without the others.
+//! An empty node can't tell a new cluster from one whose storage it has lost. So it founds a cluster only after
+//! [`Replica::initialize`]. The other listed founders join with an empty log, and get entry 1 from their leader. They
+//! vote before that, but start no election, so empty nodes never elect one of themselves.
 //!
 //! The lower 48 bits of an identity are the hash of the listed founders, or else random. A single founder adds 16 random
 //! bits above them, because it would found the same cluster again whenever it starts empty.
 //!
 //! When nodes of two such clusters meet, a node is free to move to the other cluster if it has no commands and has
 //! never shared a cluster with another voter. If both are free, the node with the greater id moves.
+
+use std::sync::Arc;
 
 use super::content::Header;
 use super::disks::Disk;
@@ -36,8 +38,8 @@ const RECOVERED: u64 = !LIST_BITS;
 
 /// What [`Replica::initialize`] does at this start of a node.
 pub(super) enum Initialization {
-    /// It founds the cluster whose list has only this node, and gives it this identity.
-    Alone(u64),
+    /// It founds the cluster of these listed founders, and gives it this identity.
+    Listed(u64, Arc<Configuration>),
     /// It lets the node found a cluster with the greeted nodes.
     ByGreeting,
     /// It does nothing, because the node has founded its cluster or is trying to.
@@ -49,27 +51,26 @@ impl Replica {
     /// Lets this empty node found a new cluster. Call it only at the cluster's very first start, because a node that
     /// has lost its storage would otherwise found a second cluster.
     ///
-    /// If the [founders](Settings::founders) are only this node, it founds the cluster at once. Without founders, it
-    /// founds the cluster after an election timeout, with the nodes that it has [greeted](Replica::greet) by then.
-    /// One call at any of those nodes is enough, and calls at several of them found one cluster. Several listed
-    /// founders need no call.
+    /// One of the [founders](Settings::founders) founds the cluster at once. Without founders, the node founds the
+    /// cluster after an election timeout, with the nodes that it has [greeted](Replica::greet) by then. In both cases,
+    /// one call at any of those nodes is enough, and calls at several of them found one cluster.
     ///
     /// It does nothing if the node has founded or joined a cluster since its start.
     ///
     /// # Errors
     /// If the node started from the records of a cluster, or its settings forbid it to found one.
     pub fn initialize(&mut self) -> Result<(), InitializeError> {
-        match self.initialization {
-            Initialization::Refused(error) => return Err(error),
-            Initialization::Alone(cluster) if self.cluster == 0 => {
-                self.enter_cluster(cluster, Some(Payload::Configuration(only_this_node().into())));
+        match &self.initialization {
+            Initialization::Refused(error) => return Err(*error),
+            Initialization::Listed(cluster, founders) if self.cluster == 0 => {
+                self.enter_cluster(*cluster, Some(Payload::Configuration(founders.clone())));
             }
             Initialization::ByGreeting => {
                 // The greeted nodes need time to answer, and to learn that this node may found the cluster.
                 self.found_at = self.found_at.max(self.now + self.settings.min_timeout);
                 self.tick_now();
             }
-            Initialization::Alone(_) | Initialization::Begun => {}
+            Initialization::Listed(..) | Initialization::Begun => {}
         }
         self.initialization = Initialization::Begun;
         Ok(())
@@ -104,7 +105,7 @@ impl Replica {
         Ok(replica)
     }
 
-    /// Goes on in the stored cluster, or founds the one that has several listed founders.
+    /// Goes on in the stored cluster, or prepares for [`Replica::initialize`].
     pub(super) fn enter_first_cluster(&mut self, is_new: bool) -> Result<(), IdError> {
         let members = Members { voters: self.settings.founders.clone(), learners: Vec::new() };
         let founders = self.peers.number_members(&members)?;
@@ -113,10 +114,6 @@ impl Replica {
             founders.voters.iter().map(|node| hash(&hash(self.peers[*node].id.as_bytes()).to_be_bytes()));
         let listed = (hashes.fold(0, u64::wrapping_add) >> 16).max(1);
         self.initialization = self.plan_initialization(&founders, listed);
-        if matches!(self.initialization, Initialization::Begun) {
-            self.enter_cluster(listed, Some(Payload::Configuration(founders)));
-            return Ok(());
-        }
         if !is_new {
             // Each restart begins a new session, whose id (`Session::start`) goes into every command. Store that id
             // first, so that the session after the next restart gets a higher id and isn't ignored as an older one.
@@ -130,14 +127,14 @@ impl Replica {
         Ok(())
     }
 
-    fn plan_initialization(&mut self, founders: &Configuration, listed: u64) -> Initialization {
+    fn plan_initialization(&mut self, founders: &Arc<Configuration>, listed: u64) -> Initialization {
         match founders.voters.len() {
             _ if self.cluster != 0 => Initialization::Refused(InitializeError::HasCluster),
             _ if self.settings.joins => Initialization::Refused(InitializeError::Joins),
             0 => Initialization::ByGreeting,
             _ if !founders.is_voter(ME) => Initialization::Refused(InitializeError::NotListed),
-            1 => Initialization::Alone((1 + self.random.token() % 0xfffe) << 48 | listed),
-            _ => Initialization::Begun,
+            1 => Initialization::Listed((1 + self.random.token() % 0xfffe) << 48 | listed, founders.clone()),
+            _ => Initialization::Listed(listed, founders.clone()),
         }
     }
 

@@ -84,8 +84,7 @@ pub struct Replica {
 
 impl Replica {
     /// Starts a node from its stored records, of which a new node has none. `seed` must be random, and new at each
-    /// start. A new node waits for a cluster to add it, unless it is one of several [founders](Settings::founders), or
-    /// you call [`initialize`](Replica::initialize).
+    /// start. A new node waits for a cluster to add it, unless you call [`initialize`](Replica::initialize).
     ///
     /// # Errors
     /// If the settings or an id are invalid, or the records aren't this node's or have a gap.

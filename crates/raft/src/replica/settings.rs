@@ -38,8 +38,7 @@ impl Settings {
     /// Sets the first members, in any order. They identify the cluster, so every founder needs the same list, also
     /// after members have changed. A node that isn't listed waits to be added.
     ///
-    /// Several founders found their cluster by themselves. A single one needs
-    /// [`initialize`](super::Replica::initialize).
+    /// At the cluster's first start, call [`initialize`](super::Replica::initialize) at any one of them.
     pub fn founders(mut self, ids: impl IntoIterator<Item = impl Into<NodeId>>) -> Settings {
         self.founders = ids.into_iter().map(Into::into).collect();
         self
@@ -47,8 +46,7 @@ impl Settings {
 
     /// Keeps a node without records from founding a cluster, even if it is listed. It waits for a leader instead.
     ///
-    /// Use it with several founders once the cluster exists. If most of them lost their records at the same time, they
-    /// would otherwise found the cluster again.
+    /// [`initialize`](super::Replica::initialize) is then refused, so a mistaken call does no harm.
     pub fn join(self) -> Settings {
         Settings { joins: true, ..self }
     }

@@ -4,7 +4,7 @@ import { indexedDbAgent, Raft } from 'raftarium';
 
 const cluster = ['a', 'b', 'c'];
 
-async function addToCounter(persistAgent, amounts) {
+async function addToCounter(persistAgent, amounts, { isNew } = {}) {
   const nodes = new Map();
   for (const id of cluster) {
     let count = 0;
@@ -14,6 +14,7 @@ async function addToCounter(persistAgent, amounts) {
     nodes.set(id, raft);
     await raft.dispatch('serviceStarted', { node: { id } });
   }
+  if (isNew) await nodes.get('a').initialize();
   const totals = await Promise.all(amounts.map((amount) => nodes.get('b').propose(amount)));
   for (const raft of nodes.values()) await raft.destroy();
   return totals;
@@ -21,7 +22,10 @@ async function addToCounter(persistAgent, amounts) {
 
 async function main() {
   const name = location.href;
-  return [...(await addToCounter(indexedDbAgent(name), [1, 2])), ...(await addToCounter(indexedDbAgent(name), [4]))];
+  return [
+    ...(await addToCounter(indexedDbAgent(name), [1, 2], { isNew: true })),
+    ...(await addToCounter(indexedDbAgent(name), [4])),
+  ];
 }
 
 window.totals = main();
