@@ -34,7 +34,7 @@ async function compile(format) {
 }
 
 async function bundle() {
-  const banner = `/*! Raftarium ${version}, MIT OR Apache-2.0 */\n`;
+  const banner = `/*! Raftarium ${version}, MIT OR Apache-2.0. Includes devalue, MIT: see LICENSE-devalue */\n`;
   writeFileSync(path.join(packageFolder, 'raftarium.js'), banner + (await compile('esm')));
   writeFileSync(path.join(packageFolder, 'raftarium.cjs'), banner + (await compile('cjs')));
 }
@@ -85,6 +85,7 @@ function describe() {
   for (const name of ['LICENSE-APACHE', 'LICENSE-MIT']) {
     copyFileSync(path.join(here, '..', name), path.join(packageFolder, name));
   }
+  copyFileSync(path.join(here, 'node_modules/devalue/LICENSE'), path.join(packageFolder, 'LICENSE-devalue'));
 }
 
 /** Returns the library's pages of the manual as one text, with the links between them kept inside that text. */

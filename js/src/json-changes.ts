@@ -1,4 +1,4 @@
-// Finds what a value would lose on its way through JSON.
+// Finds what a command would lose on its way through JSON.
 
 /** What JSON would change. The texts have a path and a kind, as in ".users is a Map". */
 export type JsonChanges = {
@@ -17,7 +17,7 @@ type Search = JsonChanges & { path: Key[]; ancestors: unknown[] };
 /** A class, and whether JSON would miss fields of its instances. */
 type Class = { name: string; hasPrivateFields: boolean };
 
-/** The classes by their prototypes. A state may have millions of instances, and judging a class reads its source. */
+/** The classes by their prototypes. A command may have millions of instances, and judging a class reads its source. */
 const classes = new WeakMap<object, Class>();
 
 /** Searches a value up to its first loss. Undefined fields and the program's own `toJSON` count as intended. */
@@ -131,6 +131,9 @@ function findClass(prototype: object): Class {
 }
 
 function describe(path: Key[], kind: string): string {
-  const steps = path.map((key) => (/^[a-z_$][\w$]*$/i.test(String(key)) ? `.${key}` : `[${JSON.stringify(key)}]`));
-  return `${steps.join('')} is ${kind}`;
+  return `${path.map(pathStep).join('')} is ${kind}`;
+}
+
+export function pathStep(key: Key): string {
+  return /^[a-z_$][\w$]*$/i.test(String(key)) ? `.${key}` : `[${JSON.stringify(key)}]`;
 }

@@ -1,4 +1,4 @@
-// Turns ids, commands and states into the text that the core takes.
+// Turns ids and commands into the text that the core takes.
 
 import { RaftError, wrapError } from './error.js';
 import { findJsonChanges } from './json-changes.js';
@@ -39,7 +39,7 @@ export function toExactJson(name: string, data: unknown, warn: (message: string)
 }
 
 /** Writes `-0`, which `JSON.parse` reads although `JSON.stringify` writes 0. A random text holds its place meanwhile. */
-function toJsonWithNegativeZero(data: unknown): string {
+export function toJsonWithNegativeZero(data: unknown): string {
   const placeholder = `negative zero ${Math.random()} ${Math.random()}`;
   const text = JSON.stringify(data, (_, value) => (Object.is(value, -0) ? placeholder : value));
   return text.replaceAll(`"${placeholder}"`, '-0');

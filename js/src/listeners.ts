@@ -16,7 +16,6 @@ export class Listeners {
   readonly #byType = new Map<string, Subscription[]>();
   readonly #recentLines = new Set<string>();
   #quietUntil = 0;
-  readonly #warnedOnce = new Set<string>();
 
   add(type: string, listener: Subscription['listener']): () => void {
     const subscription = { listener };
@@ -71,13 +70,6 @@ export class Listeners {
     if (!this.has('log')) console.warn(`raftarium: ${message}`);
     this.log(message);
   };
-
-  /** Warns of something that may be intended. */
-  warnOnce(message: string): void {
-    if (this.#warnedOnce.has(message) || this.#warnedOnce.size >= MAX_RARE_LINES) return;
-    this.#warnedOnce.add(message);
-    this.warn(message);
-  }
 
   #isNew(message: string): boolean {
     if (performance.now() >= this.#quietUntil) {

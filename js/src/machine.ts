@@ -1,11 +1,11 @@
 // The program's state machine, and the newest command, which is raftq's data.
 //
-// Commands are kept as text, and each user parses its own copy. A snapshot is `[last command, state]`, without the state
-// at a node that has no state machine.
+// Commands are kept as text, and each user parses its own copy. `state.ts` has the format of a snapshot.
 
 import { RaftError, wrapError } from './error.js';
 import { toExactJson } from './json.js';
 import type { Listeners } from './listeners.js';
+import { type EncodedState, encodeState, joinSnapshot, splitSnapshot } from './state.js';
 import type { Newest } from './storage.js';
 import type { RaftStateMachine } from './types.js';
 
@@ -71,7 +71,7 @@ export class Machine {
     this.#hasNewBatch = false;
     if (++this.#batches !== this.#nextTrial) return;
     try {
-      const { length } = this.#encode(this.#takeState());
+      const { length } = this.#encode(this.#takeState()).text;
       if (length > MAX_TRIAL_LENGTH) return;
       this.#nextTrial += Math.min(this.#batches, Math.ceil(length / TRIAL_LENGTH_PER_BATCH));
     } catch (error) {
@@ -83,8 +83,7 @@ export class Machine {
   snapshot(): string | undefined {
     try {
       if (this.#lacksState) throw new Error('other nodes have a stateMachine, and this one has none');
-      const state = this.#program && this.#encode(this.#takeState());
-      return state ? `[${this.#lastCommand},${state}]` : `[${this.#lastCommand}]`;
+      return joinSnapshot(this.#lastCommand, this.#program && this.#encode(this.#takeState()));
     } catch (error) {
       this.#listeners.report(wrapError('snapshot', 'a snapshot was skipped, and the log keeps growing', error));
       return undefined;
@@ -93,7 +92,7 @@ export class Machine {
 
   /** Restores a snapshot, and returns its last command. */
   restore(index: number, snapshot: string): unknown {
-    const parts = JSON.parse(snapshot);
+    const parts = splitSnapshot(snapshot);
     if (this.#program && parts.length < 2) {
       const remedy = 'Give every node the same stateMachine, and empty the storage of those that ran without';
       throw new RaftError('state-machine', `the snapshot at index ${index} has no state machine's state. ${remedy}`);
@@ -114,13 +113,12 @@ export class Machine {
     this.#beganWithState = (state ?? null) !== null;
     let copy: () => unknown;
     try {
-      const text = this.#encode(state);
-      copy = () => JSON.parse(text);
+      const snapshot = joinSnapshot('{}', this.#encode(state));
+      copy = () => splitSnapshot(snapshot)[1];
     } catch (error) {
       // A state that is still unset is no mistake.
       if (state !== undefined) this.#reportFailedTrial(error);
-      const clone = tryToClone(state);
-      copy = () => (clone ? structuredClone(clone.value) : raise(error));
+      copy = () => (state === undefined ? undefined : raise(error));
     }
     return () => this.#call('restore failed', (program) => program.restore(copy()));
   }
@@ -135,15 +133,15 @@ export class Machine {
     return state === undefined && !this.#program?.restore.length ? null : state;
   }
 
-  /** Returns a state as JSON, and throws if something would be lost. */
-  #encode(state: unknown): string {
-    const text = toExactJson('stateMachine.snapshot()', state, (message) => this.#listeners.warnOnce(message));
+  /** Returns a state as text, and throws if it wouldn't come back unchanged. */
+  #encode(state: unknown): EncodedState {
+    const { text, format } = encodeState('stateMachine.snapshot()', state);
     // A character takes at most three bytes.
     const bytes = text.length * 3 > MAX_SNAPSHOT_BYTES / 2 ? new Blob([text]).size : 0;
     const size = `the state has ${bytes >> 20} MiB, and a snapshot may have ${MAX_SNAPSHOT_BYTES >> 20} MiB`;
     if (bytes > MAX_SNAPSHOT_BYTES) throw new Error(size);
     if (bytes > MAX_SNAPSHOT_BYTES / 2) this.#listeners.warn(`${size}: it is nearing the limit`);
-    return text;
+    return { text, format };
   }
 
   #call(failure: string, call: (program: RaftStateMachine) => unknown): unknown {
@@ -165,14 +163,6 @@ function checkSynchronous(result: unknown): unknown {
   if (typeof (result as PromiseLike<unknown> | null | undefined)?.then !== 'function') return result;
   (result as PromiseLike<unknown>).then(undefined, () => {});
   throw new Error('it returned a promise, but must be synchronous');
-}
-
-function tryToClone(value: unknown): { value: unknown } | undefined {
-  try {
-    return { value: structuredClone(value) };
-  } catch {
-    return undefined;
-  }
 }
 
 function raise(error: unknown): never {

@@ -20,7 +20,7 @@ export enum RaftRole {
 export interface RaftStateMachine<Command = any, Result = any, State = any> {
   /** Applies a committed command. `propose` resolves to the result. */
   apply(command: Command, index: number): Result;
-  /** Returns the whole state as plain JSON values: no `Map`, `Date` or `Buffer`. It changes nothing, and may be called at any time. */
+  /** Returns the whole state as data: a `Map`, `Set` or `Date` may be in it, but no instance of your own classes. It changes nothing, and may be called at any time. */
   snapshot(): State;
   /** Replaces the whole state. */
   restore(state: State): unknown;

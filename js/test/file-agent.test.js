@@ -6,6 +6,7 @@ import files from 'node:fs/promises';
 import path from 'node:path';
 import { test } from 'node:test';
 import { fileAgent, Raft } from 'raftarium';
+import { extendedState, plainState } from './support/states.js';
 import { checkout, newFolder } from './support/tools.js';
 
 const node = { id: 'a' };
@@ -108,7 +109,7 @@ test('a large log is stored in several lines, and comes back whole', async () =>
   const folder = newFolder();
   const lengths = [];
   // A state machine whose snapshots are skipped keeps its log.
-  const stateMachine = { apply: (text) => lengths.push(text.length), snapshot: () => NaN, restore() {} };
+  const stateMachine = { apply: (text) => lengths.push(text.length), snapshot: () => Symbol(), restore() {} };
   for (const sizes of [[8.4e6, 8.4e6, 1], [2], []]) {
     lengths.length = 0;
     const raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine });
@@ -144,4 +145,25 @@ test('the file of 1884b4c1 starts its lone founder, with the commands that JSON 
   await raft.propose('new');
   await raft.destroy();
   assert.deepEqual(list, [1, 'two', { three: 3 }, [4], '1970-01-01T00:00:00.000Z', {}, null, 'new']);
+});
+
+/** Starts node a from a specimen, and returns its state and the number of commands that followed the snapshot. */
+async function openSpecimen(name) {
+  const folder = newFolder();
+  copyFileSync(path.join(checkout, 'tests/specimens/library', name), path.join(folder, 'node-a.jsonl'));
+  const found = { state: null, commands: 0 };
+  const restore = (saved) => (found.state = saved);
+  const stateMachine = { apply: () => found.commands++, snapshot: () => found.state, restore };
+  const raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine });
+  await raft.dispatch('serviceStarted', { node });
+  await raft.read().finally(raft.destroy);
+  return found;
+}
+
+test('the snapshot of 23c7372b restores its plain state', async () => {
+  assert.deepEqual(await openSpecimen('snapshot-23c7372b.jsonl'), { state: plainState(), commands: 1 });
+});
+
+test('a snapshot in the format devalue1 restores its state', async () => {
+  assert.deepEqual(await openSpecimen('snapshot-devalue1.jsonl'), { state: extendedState(), commands: 1 });
 });

@@ -1,4 +1,4 @@
-// No command and no state is changed on its way through JSON without a word.
+// No command is changed on its way through JSON without a word, and trial snapshots find a bad state early.
 
 import assert from 'node:assert/strict';
 import { runInNewContext } from 'node:vm';
@@ -104,30 +104,19 @@ scenario('-0 survives in a command and in a snapshot', async (world) => {
   assert.deepEqual([late.list, late.getData(), restored], [[expected], expected, [expected]]);
 });
 
-scenario('a state that JSON would change is an error right after its command, and is never restored', async (world) => {
-  for (const [value, text] of LOSSES) {
-    const states = [{}, { value }];
-    await startWithStates(world, states, { snapshotEvery: 6 });
-    for (const position of [0, 0, 0, 0]) await world.write(position);
-    assert.deepEqual(world.errors, []);
-    await world.write(1);
-    assert(world.errors[0].message.includes(`stateMachine.snapshot().value${text}`), world.errors[0].message);
-    for (const position of [1, 1, 1]) await world.write(position);
-    await world.kill('a');
-    const box = await startWithStates(world, states);
-    await world.settle(world.nodes.get('a').read());
-    assert.equal(box.state, states[1]);
-    assert.deepEqual(world.takeReasons(), ['snapshot']);
-    await world.kill('a');
-    world.disks.clear();
-  }
+scenario('a bad state is an error right after its command, long before its first snapshot', async (world) => {
+  await startWithStates(world, [{}, { value: new Point() }]);
+  for (const position of [0, 0, 0, 0]) await world.write(position);
+  assert.deepEqual(world.errors, []);
+  await world.write(1);
+  assert.deepEqual(world.takeReasons(), ['snapshot']);
 });
 
-scenario('a Date in the empty state is an error at the start, but an unset state is none', async (world) => {
+scenario('a Buffer in the empty state is an error at the start, but an unset state is none', async (world) => {
   await startWithStates(world, [undefined]);
   assert.deepEqual(world.errors, []);
   await world.kill('a');
-  await startWithStates(world, [{ since: new Date() }]);
+  await startWithStates(world, [{ key: Buffer.from('a') }]);
   assert.deepEqual(world.takeReasons(), ['snapshot']);
 });
 
@@ -141,12 +130,13 @@ scenario('trial snapshots of a large state are rare', async (world) => {
   assert.equal(trials, 10);
 });
 
-scenario('the log of a state that JSON cannot hold stays until the program is corrected', async (world) => {
+scenario('the log of a state that no snapshot can hold stays until the program is corrected', async (world) => {
+  class Users extends Set {}
   let users;
   const start = (snapshot) => {
     users = undefined;
-    const apply = (name) => (users ??= new Set()).add(name).size;
-    const stateMachine = { apply, snapshot, restore: (saved) => (users = new Set(saved.users)) };
+    const apply = (name) => (users ??= new Users()).add(name).size;
+    const stateMachine = { apply, snapshot, restore: (saved) => (users = new Users(saved.users)) };
     return world.start('a', { cluster: ['a'], stateMachine, snapshotEvery: 10, appends: true });
   };
   await start(() => ({ users }));

@@ -12,6 +12,7 @@
 //! compressed WebAssembly in the package's ES module, and in the copy of that module for CommonJS.
 
 mod event;
+mod extended;
 mod failure;
 
 use base64::Engine;
@@ -152,7 +153,7 @@ impl Core {
 }
 
 fn decode(text: &str) -> Result<Vec<u8>, FormatError> {
-    BASE64_STANDARD.decode(text).map_err(|_| FormatError::Damaged)
+    BASE64_STANDARD.decode(text).map(extended::unflag).map_err(|_| FormatError::Damaged)
 }
 
 /// Converts a value of strings, floats and booleans, which can't fail.

@@ -102,4 +102,4 @@ pub use packet::Packet;
 pub use record::Record;
 pub use settings::Settings;
 #[cfg(feature = "js")]
-pub(crate) use {content::Kind, members::Goal, packet::Body};
+pub(crate) use {content::Kind, encoding::change_version, members::Goal, packet::Body};

@@ -11,7 +11,7 @@ import { newFolder, project, requireTool } from '../support/tools.js';
 
 const installed = path.join(project, 'node_modules/raftarium');
 
-test('it is one module of at most 112 kB with gzip, and its copy for CommonJS, without dependencies', (context) => {
+test('it is one module of at most 118 kB with gzip, and its copy for CommonJS, without dependencies', (context) => {
   assert.deepEqual(
     readdirSync(installed).filter((name) => /\.(.?js|wasm)$/.test(name)),
     ['raftarium.cjs', 'raftarium.js'],
@@ -22,7 +22,7 @@ test('it is one module of at most 112 kB with gzip, and its copy for CommonJS, w
   );
   const size = gzipSync(readFileSync(path.join(installed, 'raftarium.js'))).length;
   context.diagnostic(`${size} bytes with gzip`);
-  assert(size <= 112_000);
+  assert(size <= 118_000);
 });
 
 test('it runs as CommonJS where, as in Jest, there is no import()', async () => {

@@ -75,3 +75,31 @@ scenario('an emptied founder that is initialized again stops when it meets old n
   assert.deepEqual(world.takeReasons(), ['conflict']);
   assert.equal(await world.write('last'), 2);
 });
+
+scenario('an old node refuses a snapshot that is more than JSON, and catches up once it is upgraded', async (world) => {
+  const start = async (id, Class) => {
+    const box = { users: null, restores: 0 };
+    const restore = (saved) => ([box.users, box.restores] = [saved, box.restores + 1]);
+    const stateMachine = {
+      apply: (name) => (box.users ??= new Map()).set(name, 'x'.repeat(9000)),
+      snapshot: () => box.users,
+      restore,
+    };
+    box.node = await world.start(id, { cluster: [...'abc'], usesSend: true, snapshotEvery: 5, stateMachine, Class });
+    return box;
+  };
+  for (const id of 'ab') await start(id);
+  for (let n = 0; n < 12; n++) await world.write(n);
+  const old = await start('c', Old);
+  assert(await world.waitsInVain(old.node.read()));
+  assert.deepEqual([world.takeReasons(), old.restores, old.users], [['version'], 0, null]);
+  await world.write(12);
+  await world.kill('c');
+  world.takeReasons();
+  const upgraded = await start('c');
+  await world.settle(upgraded.node.read());
+  assert.equal(upgraded.users.size, 13);
+  await world.kill('c');
+  assert.equal((await start('c', Old)).restores, 0);
+  assert.deepEqual(world.takeReasons(), ['version']);
+});

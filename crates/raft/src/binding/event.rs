@@ -4,6 +4,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde::Serialize;
 
+use super::extended::{encode_packet, encode_record};
 use super::failure::Failure;
 use crate::replica::{Body, Event, NodeId, Notice, Packet, Record, Role, Status};
 
@@ -86,7 +87,7 @@ fn describe_write(mut record: Record, pieces: &mut Pieces) -> JsEvent {
     while let Some(mut piece) = rest {
         rest = piece.split_off(MAX_PIECE_BYTES);
         pieces.0 += u64::from(rest.is_some());
-        texts.push(BASE64_STANDARD.encode(piece.to_bytes()));
+        texts.push(BASE64_STANDARD.encode(encode_record(&piece)));
     }
     JsEvent::Write(texts, is_whole, term as f64, vote, last as f64)
 }
@@ -112,7 +113,7 @@ fn describe_send(to: NodeId, packet: &Packet) -> JsEvent {
         | Body::TimeoutNow(_) => (3, true, 0),
     };
     let is_pre_vote = matches!(body, Body::PreVote(_) | Body::PreVoteReply(_));
-    let text = BASE64_STANDARD.encode(packet.to_bytes());
+    let text = BASE64_STANDARD.encode(encode_packet(packet));
     JsEvent::Send(text, to, kind, body.term().0 as f64, is_positive, matched as f64, is_pre_vote)
 }
 

@@ -30,6 +30,15 @@ pub(super) fn seal(value: &impl Serialize) -> Vec<u8> {
     bytes
 }
 
+/// Replaces the version of what [`seal`] made. A checksum that was wrong stays wrong.
+#[cfg(feature = "js")]
+pub(crate) fn change_version(bytes: &mut [u8], version: u8) {
+    let Some((content @ [_, ..], sum)) = bytes.split_last_chunk_mut() else { return };
+    let error = u32::from_le_bytes(*sum) ^ u32::from_le_bytes(checksum(content));
+    content[0] = version;
+    *sum = (u32::from_le_bytes(checksum(content)) ^ error).to_le_bytes();
+}
+
 /// Decodes what [`seal`] made. The version is checked first, because another one may have another checksum.
 pub(super) fn unseal<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, FormatError> {
     match postcard::take_from_bytes(verify(bytes)?) {

@@ -3,7 +3,7 @@
 /// The name of a node, unique in its cluster.
 pub type NodeId = std::sync::Arc<str>;
 
-/// The version of the format of packets and records, which is their first byte.
+/// The version of the format of packets and records, which is their first byte. The npm package uses its highest bit.
 pub const FORMAT_VERSION: u8 = 1;
 
 /// The maximum length of an id, in bytes.

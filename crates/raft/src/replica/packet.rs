@@ -262,6 +262,12 @@ impl Append {
 }
 
 impl Chunk {
+    /// Returns the last byte of the whole snapshot, if this chunk has it.
+    #[cfg(feature = "js")]
+    pub(crate) fn last_byte(&self) -> Option<u8> {
+        self.data.0.last().copied().filter(|_| self.done)
+    }
+
     fn new(request: InstallSnapshot, peers: &Peers) -> Option<Chunk> {
         let InstallSnapshot { term, last_included_index, last_included_term, offset, done, round, .. } =
             request;
