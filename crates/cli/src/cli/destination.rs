@@ -78,7 +78,7 @@ impl Guard {
     }
 }
 
-/// Checks that a file begins as every output of its kind does. `kind` is a name such as "table of figures".
+/// Checks that a file begins as every output of its kind does. `kind` is a name such as "earlier history".
 pub(crate) fn check_beginning(path: &Path, beginning: &str, kind: &str) -> Result<(), String> {
     let mut found = Vec::new();
     let read = File::open(path).and_then(|file| file.take(beginning.len() as u64).read_to_end(&mut found));

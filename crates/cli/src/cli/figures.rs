@@ -1,6 +1,8 @@
 //! `raftarium run --figures OUT.csv`: collects the statistics of all runs in one table.
 
-use csv::{QuoteStyle, WriterBuilder};
+use std::path::Path;
+
+use csv::{QuoteStyle, Reader, WriterBuilder};
 
 use crate::check::CheckedCluster;
 use crate::figures::{CLUSTER_COLUMNS, Figures, csv_header, rows};
@@ -53,9 +55,20 @@ impl Table {
     }
 }
 
-/// Returns how the table begins, also that of an earlier release, which has fewer columns.
-pub fn beginning() -> String {
-    format!("file,case,{CLUSTER_COLUMNS}")
+/// Checks that a file is a table of figures to which nobody has added anything. An earlier release's has fewer columns.
+pub fn check_earlier_table(path: &Path) -> Result<(), String> {
+    let mut reader = Reader::from_path(path).map_err(|error| format!("cannot be read ({error})"))?;
+    let heading = reader.headers().map(|titles| Vec::from_iter(titles).join(",")).unwrap_or_default();
+    let earlier = format!("file,case,{CLUSTER_COLUMNS}");
+    if !heading.starts_with(&earlier) {
+        return Err("exists and is no earlier table of figures".into());
+    }
+    let is_own = heading == earlier || heading == format!("file,case,{}", csv_header());
+    // The reader fails at a row that isn't as wide as the heading.
+    match is_own && reader.byte_records().all(|row| row.is_ok()) {
+        true => Ok(()),
+        false => Err("has other columns than --figures writes".into()),
+    }
 }
 
 /// Returns whether a spreadsheet would take a name for a formula, a number or a date, unless an apostrophe precedes it.

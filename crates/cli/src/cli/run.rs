@@ -81,17 +81,13 @@ struct Outputs {
 impl Outputs {
     fn claim(arguments: &Run) -> Result<Outputs, String> {
         let mut guard = Guard::new(&arguments.files, arguments.force);
-        let mut claim = |path: Option<&Path>, beginning: String, kind| {
-            path.map(|path| guard.claim(path, |old| check_beginning(old, &beginning, kind))).transpose()
-        };
-        Ok(Outputs {
-            history: claim(
-                arguments.history.as_deref(),
-                format!("{{\"{}\":", history::MARK),
-                "earlier history",
-            )?,
-            figures: claim(arguments.figures.as_deref(), figures::beginning(), "earlier table of figures")?,
-        })
+        let beginning = format!("{{\"{}\":", history::MARK);
+        let check_history = |old: &Path| check_beginning(old, &beginning, "earlier history");
+        let history =
+            arguments.history.as_deref().map(|path| guard.claim(path, check_history)).transpose()?;
+        let figures =
+            arguments.figures.as_deref().map(|path| guard.claim(path, figures::check_earlier_table));
+        Ok(Outputs { history, figures: figures.transpose()? })
     }
 
     /// Writes the files, and returns an error for each one that fails.
