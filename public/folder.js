@@ -127,7 +127,8 @@ addEventListener(
   (event) => {
     const entries = [...(event.dataTransfer?.items ?? [])].map((item) => item.webkitGetAsEntry?.()).filter(Boolean);
     const folder = entries.find((entry) => entry.isDirectory) ?? entries.find((entry) => entry.name.endsWith('.md'));
-    if (!folder) return;
+    // A folder that is dropped on the marks has a class's hand-ins, which the app reads.
+    if (!folder || document.querySelector('.class-results')) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     const path = folder.isFile ? 'lesson.md' : '';

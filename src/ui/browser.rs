@@ -493,9 +493,9 @@ fn listen_for_dropped_files(send: &Callback<Msg>) -> [EventListener; 2] {
     let send = send.clone();
     let dropped = move |event: &Event| {
         event.prevent_default();
-        let files =
-            event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer).and_then(|data| data.files());
-        files.iter().for_each(|files| dropped_files::open(files, send.clone()));
+        if let Some(data) = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer) {
+            dropped_files::open_dropped(&data, send.clone());
+        }
     };
     [on_window("dragover", |event| event.prevent_default()), on_window("drop", dropped)]
 }

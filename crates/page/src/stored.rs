@@ -1,7 +1,7 @@
 //! The forms in which the page stores things: in the browser's storage, a tab, the browser's history, a file or a link.
 //!
 //! The names of these fields and variants are in visitors' browsers, so none may change. A new field needs a default, and
-//! any other change a new version. No other type of the page's state is serialized, so all others can change freely.
+//! any other change a new version. The same holds for the `Source`s in a list of marks. All other types can change freely.
 //! `model/conversions.rs` converts between the two.
 
 pub mod backup;
@@ -9,6 +9,7 @@ pub mod bookmark;
 pub mod comparison;
 pub mod exercises;
 pub mod lecture;
+pub mod marks;
 pub mod tab;
 
 /// The hash of a saved text.

@@ -71,17 +71,12 @@ fn network_error(_: JsValue) -> String {
 ///
 /// If the file is too large or no text, or the browser cannot read it, for example because it has been moved.
 pub async fn read(file: &File) -> Result<String, String> {
-    let (text, is_damaged) = read_lossy(file, MAX_SCRIPT_BYTES).await?;
-    accept_decoded(&text, is_damaged).map_err(|why| describe_damage(&file.name(), why.line))
-}
-
-/// Reads a file whatever it holds, and returns what [`decode`] makes of it.
-pub(crate) async fn read_lossy(file: &File, max_bytes: usize) -> Result<(String, bool), String> {
-    if file.size() > max_bytes as f64 {
-        return Err(format!("it is larger than {} MB", max_bytes >> 20));
+    if file.size() > MAX_SCRIPT_BYTES as f64 {
+        return Err(format!("it is larger than {} MB", MAX_SCRIPT_BYTES >> 20));
     }
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| phrase!("link.unreadable").text())?;
-    Ok(decode(&Uint8Array::new(&buffer).to_vec()))
+    let (text, is_damaged) = decode(&Uint8Array::new(&buffer).to_vec());
+    accept_decoded(&text, is_damaged).map_err(|why| describe_damage(&file.name(), why.line))
 }
 
 /// Decodes UTF-8, or UTF-16 with its byte order mark. Also returns whether invalid bytes were replaced.

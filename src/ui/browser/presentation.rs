@@ -89,11 +89,13 @@ fn read_tab_memory(stored: &str) -> Option<TabMemory> {
     let (fragment, text) = stored.split_once('\n')?;
     let entry = address::current_entry();
     let has_same_address = fragment == current_fragment();
-    // A marked entry means that the visitor has come back from another site, which is like a reload.
-    (is_reload || entry.is_some()).then(|| TabMemory {
+    // A marked entry means that the visitor has come back from another site, which is like a reload. Any other visit gets
+    // only the list of marks.
+    let returns = is_reload || entry.is_some();
+    Some(TabMemory {
         text: text.into(),
-        has_same_address,
+        has_same_address: has_same_address && returns,
         entry,
-        runs: load_runs(&storage::Local),
+        runs: if returns { load_runs(&storage::Local) } else { Default::default() },
     })
 }

@@ -1,5 +1,7 @@
 //! `raftarium verify CODE…`: replays an attempt at a challenge, and reports whether it reached the goal.
 
+mod inputs;
+
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -9,26 +11,25 @@ use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 
 use super::destination::{Destination, Guard};
-use super::file;
 use super::lesson::read;
 use super::output::Output;
 use crate::lesson::Challenge;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::marks::{
-    Choices, Difference, Judgement, Marks, Namesakes, Roster, check_saved_list, choose_columns,
-    escape_formulas, find_column,
+    Choices, Judgement, Loss, Marks, Namesakes, Roster, SavedList, choose_columns, find_column,
 };
-use crate::lesson::pasted::{Class, Flaw, MAX_SOURCE_BYTES, Refusal, Source};
+use crate::lesson::pasted::{Class, Flaw, Refusal};
 use crate::script::error::escaped;
 use crate::script::plain_text::NotText;
+use inputs::{Inputs, read_saved_list};
 
 const BAR_STYLE: &str = "{bar:32} {human_pos} of {human_len} codes";
 
 /// The arguments of `raftarium verify`.
 #[derive(Debug, Args)]
 pub struct Verify {
-    /// Hand-ins or result codes, or files with any number of them, such as mails or a form's export; `-` is the standard input.
+    /// Hand-ins or result codes, or files and folders with any number of them, such as mails, a form's export or a ZIP; `-` is the standard input.
     #[arg(required = true, value_name = "CODE")]
     codes: Vec<String>,
     /// Challenges of your own: a folder of lessons, in place of the course's.
@@ -46,7 +47,10 @@ pub struct Verify {
     /// Counts the hand-ins with this name as one student, although they come from different browsers. Can be repeated.
     #[arg(long, value_name = "NAME")]
     join: Vec<String>,
-    /// Let --marks replace a file that isn't an earlier list of marks, or a list to which you have added columns.
+    /// Counts the hand-ins with the first name for the student with the second, if both come from one browser. Can be repeated.
+    #[arg(long, num_args = 2, value_names = ["ALIAS", "NAME"])]
+    alias: Vec<String>,
+    /// Let --marks replace any file, even if that loses students, marks or your own text.
     #[arg(long, requires = "marks")]
     force: bool,
 }
@@ -63,8 +67,8 @@ pub fn verify(arguments: &Verify) -> ExitCode {
 fn verify_class(arguments: &Verify) -> Result<u8, String> {
     let texts = read_challenges(arguments.lessons.as_deref())?;
     let (course, _) = Course::read(&texts, &Files::new());
-    let sources: Vec<Source> = arguments.codes.iter().map(|it| read_source(it)).collect::<Result<_, _>>()?;
-    let class = Class::read(&sources).map_err(|refusal| describe_refusal(&refusal))?;
+    let inputs = Inputs::read(&arguments.codes, arguments.marks.as_deref())?;
+    let class = Class::read(&inputs.sources).map_err(|refusal| describe_refusal(&refusal))?;
     for (place, text) in &class.skipped {
         eprintln!(
             "note: skipped {}, which has no code: {}",
@@ -72,15 +76,21 @@ fn verify_class(arguments: &Verify) -> Result<u8, String> {
             escaped(text)
         );
     }
+    for file in &class.unused {
+        eprintln!("note: {}", escaped(&file.describe()));
+    }
     let roster = make_roster(&class, arguments)?;
-    let plan = |path| MarksFile::plan(path, arguments, &course, &texts, &class, &roster);
+    let plan = |path| MarksFile::plan(path, arguments, &course, &texts, &inputs.files, &class, &roster);
     let marks = arguments.marks.as_deref().map(plan).transpose()?;
     let judgements = judge_all(&course, &class, &roster);
     let judgements: Vec<&Judgement> = judgements.iter().map(|judgement| &**judgement).collect();
     report_identical(&class, &roster, &judgements);
     report_concerns(&class, &roster, &judgements);
+    let columns = marks.as_ref().map_or(&[][..], |file| &file.columns);
+    let list = Marks::new(columns, &class, &roster, &judgements);
+    report_students(&list);
     if let Some(file) = marks {
-        file.save(&Marks::new(&file.columns, &class, &roster, &judgements))?;
+        file.save(&list)?;
     }
     let errors = || judgements.iter().filter_map(|judgement| judgement.verdict.as_ref().err());
     let is_refused = errors().any(|error| matches!(error, VerifyError::Failed(_)));
@@ -91,30 +101,23 @@ fn verify_class(arguments: &Verify) -> Result<u8, String> {
     })
 }
 
-/// Returns an argument's text, or that of the file that it names. A hand-in needs no valid UTF-8 around it.
-fn read_source(argument: &str) -> Result<Source, String> {
-    let path = Path::new(argument);
-    if argument != "-" && !path.is_file() {
-        return Ok(Source::pasted(argument.into()));
-    }
-    let bytes =
-        file::read_bytes(path, MAX_SOURCE_BYTES).map_err(|why| format!("{}: {why}", escaped(argument)))?;
-    let (text, is_damaged) = file::decode(&bytes);
-    Ok(Source { name: if argument == "-" { String::new() } else { argument.into() }, text, is_damaged })
-}
-
 fn describe_refusal(refusal: &Refusal) -> String {
     let Refusal { place, flaw } = refusal;
     let name = if place.source.is_empty() { "-" } else { &place.source };
     escaped(&match *flaw {
         Flaw::NotText { has_nul } => format!("{name}: {}", NotText { line: place.line, has_nul }),
-        Flaw::UnpairedQuote | Flaw::Misaligned | Flaw::TooWide(_) => refusal.describe().to_string(),
+        Flaw::UnpairedQuote | Flaw::Misaligned | Flaw::TooWide(_) | Flaw::TooLong(_) | Flaw::TooMany(_) => {
+            refusal.describe().to_string()
+        }
     })
 }
 
 /// Returns the students, or which option names nothing.
 fn make_roster(class: &Class, arguments: &Verify) -> Result<Roster, String> {
-    let choices = Choices { columns: arguments.student_column.clone(), joined: arguments.join.clone() };
+    let aliases =
+        arguments.alias.as_chunks().0.iter().map(|[alias, name]| (alias.clone(), name.clone())).collect();
+    let choices =
+        Choices { columns: arguments.student_column.clone(), joined: arguments.join.clone(), aliases };
     let roster = Roster::new(class, &choices);
     // An export that has only hand-ins needs no columns.
     let is_unknown =
@@ -125,6 +128,9 @@ fn make_roster(class: &Class, arguments: &Verify) -> Result<Roster, String> {
             "--student-column: no column “{}” has any text. The columns are:{columns}",
             escaped(unknown)
         ));
+    }
+    if let Some((alias, name)) = choices.aliases.iter().find(|(alias, _)| !roster.is_alias(alias)) {
+        return Err(escaped(&format!("--alias: no browser has handed in as both “{alias}” and “{name}”")));
     }
     match choices.joined.iter().find(|name| !roster.has_namesakes(name)) {
         Some(name) if !roster.needs_choice => {
@@ -148,11 +154,12 @@ fn judge_all(course: &Course, class: &Class, roster: &Roster) -> Vec<Rc<Judgemen
     let shares_terminal = stdout().is_terminal();
     let mut output = Output::new();
     let mut judgements: Vec<Rc<Judgement>> = Vec::new();
+    let origins = class.list_origins();
     for (position, original) in class.list_originals().into_iter().enumerate() {
         let known = judgements.get(original).cloned();
         let judgement =
             known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, &class.submissions[position])));
-        let line = describe_verdict(&judgement, roster.get_name(position));
+        let line = describe_verdict(&judgement, origins[position], roster.get_name(position));
         if shares_terminal {
             bar.suspend(|| {
                 output.line(line);
@@ -168,8 +175,11 @@ fn judge_all(course: &Course, class: &Class, roster: &Roster) -> Vec<Rc<Judgemen
     judgements
 }
 
-fn describe_verdict(judgement: &Judgement, name: &str) -> String {
-    let who = if name.is_empty() { String::new() } else { escape_formulas(&format!(" [{name}]")) };
+fn describe_verdict(judgement: &Judgement, origin: &str, name: &str) -> String {
+    let mut who = if origin.is_empty() { String::new() } else { format!(", from {origin}") };
+    if !name.is_empty() {
+        who += &format!(" [{name}]");
+    }
     escaped(&match &judgement.verdict {
         Ok(confirmed) => format!("{confirmed}{who}"),
         Err(VerifyError::Failed(why)) => format!("refused: {why}{who}"),
@@ -180,15 +190,18 @@ fn describe_verdict(judgement: &Judgement, name: &str) -> String {
 /// The list that `--marks` asks for, with all that is known of it before any code is replayed.
 struct MarksFile<'a> {
     destination: Destination,
+    /// The list that is in the file; `None` if there is none, or `--force` allows losing it.
+    earlier: Option<(&'a Path, SavedList)>,
     columns: Vec<&'a Challenge>,
 }
 
 impl<'a> MarksFile<'a> {
     fn plan(
-        path: &Path,
+        path: &'a Path,
         arguments: &Verify,
         course: &'a Course,
         texts: &Files,
+        inputs: &[PathBuf],
         class: &Class,
         roster: &Roster,
     ) -> Result<MarksFile<'a>, String> {
@@ -201,35 +214,62 @@ impl<'a> MarksFile<'a> {
         let editions: Vec<_> = course.editions().collect();
         let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), class)?;
         let lessons = arguments.lessons.iter().flat_map(|folder| texts.keys().map(|name| folder.join(name)));
-        let mut guard = Guard::new(arguments.codes.iter().map(PathBuf::from).chain(lessons), arguments.force);
-        let destination = guard.claim(path, |old| check_earlier_list(old, &editions, roster))?;
-        Ok(MarksFile { destination, columns })
+        let mut guard = Guard::new(inputs.iter().cloned().chain(lessons), arguments.force);
+        let mut earlier = None;
+        let destination = guard.claim(path, |old| {
+            earlier = Some((
+                path,
+                read_saved_list(old).ok_or("exists and is no list of marks as --marks saves it")?,
+            ));
+            Ok(())
+        })?;
+        Ok(MarksFile { destination, earlier, columns })
     }
 
     fn save(&self, marks: &Marks) -> Result<(), String> {
-        self.destination.write(marks.to_csv().as_bytes())?;
-        for rows in marks.rows.chunk_by(|one, other| one.key == other.key) {
-            if let Namesakes::Apart(count) = rows[0].namesakes {
-                let name = escaped(&rows[0].identity);
-                eprintln!(
-                    "note: {count} rows have the name “{name}”. If they are one student, pass that name to --join"
-                );
-            }
+        if let Some((path, earlier)) = &self.earlier {
+            earlier.check_kept_by(marks).map_err(|loss| escaped(&describe_loss(path, &loss)))?;
         }
+        self.destination.write(marks.to_csv().as_bytes())?;
         eprintln!("note: {}", marks.describe_size());
         Ok(())
     }
 }
 
-fn check_earlier_list(path: &Path, editions: &[&Challenge], roster: &Roster) -> Result<(), String> {
-    let text = file::read_text(path, MAX_SOURCE_BYTES).unwrap_or_default();
-    check_saved_list(&text, editions, roster).map_err(|difference| match difference {
-        Difference::NoList => "exists and is no list of marks as --marks saves it".into(),
-        Difference::AddedColumn(title) if title.is_empty() => "has an added column without a title".into(),
-        Difference::AddedColumn(title) => {
-            format!("has a column “{}” that the new list would lose", escaped(&title))
+fn describe_loss(path: &Path, loss: &Loss) -> String {
+    let what = match loss {
+        Loss::Column(title) if title.is_empty() => "a column without a title".into(),
+        Loss::Column(title) => format!("a column “{title}”"),
+        Loss::Student(name) => format!("the student “{name}”"),
+        Loss::Mark { name, challenge } => format!("a mark of “{name}” in “{challenge}”"),
+        Loss::Text { name, text } if name.is_empty() => format!("the text “{text}”"),
+        Loss::Text { name, text } => format!("the text “{text}” in the row of “{name}”"),
+    };
+    let advice = match loss {
+        Loss::Student(_) | Loss::Mark { .. } => {
+            "give the earlier hand-ins too, choose another name, or add --force"
         }
-    })
+        Loss::Column(_) | Loss::Text { .. } => "choose another name, or add --force",
+    };
+    format!("{} has {what} that the new list would lose, so it is not replaced: {advice}", path.display())
+}
+
+/// Points out namesakes, shared browsers and shared hand-ins, on the standard error.
+fn report_students(marks: &Marks) {
+    for rows in marks.rows.chunk_by(|one, other| one.key == other.key) {
+        if let Namesakes::Apart(count) = rows[0].namesakes {
+            let name = escaped(&rows[0].identity);
+            eprintln!(
+                "note: {count} rows have the name “{name}”. If they are one student, pass that name to --join"
+            );
+        }
+        for row in rows.iter().filter(|row| !row.sharing.is_empty()) {
+            eprintln!("note: {} [{}]", escaped(&row.sharing), escaped(&row.name));
+        }
+    }
+    if marks.rows.iter().any(|row| !row.browser_users.is_empty()) {
+        eprintln!("note: if two names from one browser are one student, pass both to --alias");
+    }
 }
 
 /// Points out the valid codes that today's challenges wouldn't accept, on the standard error.
@@ -252,8 +292,7 @@ fn name_code(roster: &Roster, position: usize) -> String {
 
 /// Points out identical codes on the standard error, so that the standard output has exactly one line for each code.
 fn report_identical(class: &Class, roster: &Roster, judgements: &[&Judgement]) {
-    let mut groups = roster.group_identical(class);
-    groups.retain(|group| judgements[group[0]].verdict.is_ok());
+    let groups = roster.group_identical(class, judgements);
     for group in &groups {
         let names: Vec<String> = group.iter().map(|position| name_code(roster, *position)).collect();
         let challenge = escaped(class.submissions[group[0]].challenge());

@@ -54,22 +54,56 @@ fn a_row_with_a_short_or_missing_code_is_refused() {
     assert_eq!(output.status.code(), Some(1));
 }
 
+fn hand_in(identity: &str, browser_mark: u64) -> String {
+    let sender = Sender { identity: identity.into(), browser_mark };
+    HandIn { sender, challenges: vec![("elect-s3".into(), Some(CODE.into()))] }.print()
+}
+
 #[test]
-fn a_name_in_a_verdict_cannot_become_a_formula_in_a_spreadsheet() {
-    let output = raftarium(&["verify", "-"], format!("=1+1,{CODE}\n\"a,+1;-1\t@b\",{CODE}\n+1,\n"));
-    let text = String::from_utf8(output.stdout).unwrap();
-    assert_eq!(text.lines().count(), 3, "{text}");
-    assert!(
-        !text.split([',', ';', '\t', '\n']).any(|cell| cell.trim().starts_with(['=', '+', '-', '@'])),
-        "{text}"
-    );
+fn a_verdict_has_the_name_as_it_was_typed() {
+    let output = raftarium(&["verify", &hand_in("a;=4", 1)], "");
+    assert!(String::from_utf8(output.stdout).unwrap().ends_with(" [a;=4]\n"));
+}
+
+#[test]
+fn only_a_students_folder_without_a_hand_in_changes_the_status() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
+    std::fs::create_dir(path("Ann")).unwrap();
+    for (name, text) in [("Ann/a.txt", &*hand_in("Ann", 1)), ("Ann/b.txt", "Hello"), ("notes.txt", "Hello")] {
+        std::fs::write(path(name), text).unwrap();
+    }
+    for (status, size) in [(0, "1 student.\n"), (1, "1 student. 1 more row has no hand-in.\n")] {
+        let output = raftarium(&["verify", &path(""), "--marks", &path("marks.csv")], "");
+        let notes = String::from_utf8(output.stderr).unwrap();
+        let marks = std::fs::read_to_string(path("marks.csv")).unwrap();
+        assert!(output.status.code() == Some(status) && notes.ends_with(size), "{notes}");
+        assert!(["Ann/b.txt", "notes.txt"].iter().all(|name| notes.contains(name) && marks.contains(name)));
+        assert!(String::from_utf8(output.stdout).unwrap().contains("Ann/a.txt [Ann]"));
+        std::fs::create_dir_all(path("Bo")).unwrap();
+    }
+    let output = raftarium(&["verify", "missing.eml"], "");
+    assert!(String::from_utf8(output.stderr).unwrap().starts_with("missing.eml: there is no such file"));
+    assert_eq!(output.status.code(), Some(2));
+}
+
+#[test]
+fn two_names_from_one_browser_are_joined_by_a_flag() {
+    let text = hand_in("Ann L", 1) + &hand_in("Ann Lee", 1);
+    let (_, notes, names) = save_marks(&text, &[]);
+    assert!(names.len() == 2 && notes.contains("also handed in as Ann Lee. [Ann L]"), "{notes}");
+    assert_eq!(save_marks(&text, &["--alias", "ann l", "Ann Lee"]).2, ["Ann Lee"]);
+    assert_eq!(save_marks(&text, &["--alias", "Ann L", "Bo"]).0, Some(2));
 }
 
 #[test]
 fn identical_codes_are_pointed_out_and_still_confirmed() {
-    let output = raftarium(&["verify", "-"], format!("Ann,{CODE}\nBo,{CODE}\nAnn,{CODE}\n"));
+    let codes = include_str!("../../../../tests/specimens/codes.txt");
+    let long = codes.lines().find(|line| line.starts_with("outlive-two.")).unwrap();
+    let output =
+        raftarium(&["verify", "-"], format!("Ann,{CODE}\nBo,{CODE}\nAnn,{long}\nBo,{long}\nAnn,{long}\n"));
     let notes = String::from_utf8(output.stderr).unwrap();
-    assert!(notes.starts_with("note: identical codes for elect-s3: [Ann] [Bo]\n"), "{notes}");
+    assert!(notes.starts_with("note: identical codes for outlive-two: [Ann] [Bo]\n"), "{notes}");
     assert!(output.status.success());
     let output = raftarium(&["verify", "-"], format!("name,code\nAnn,{CODE}\nAnn,{CODE}\nBo,\nCy,\n"));
     assert_eq!(
@@ -109,10 +143,7 @@ fn save_marks(input: impl AsRef<[u8]>, flags: &[&str]) -> (Option<i32>, String, 
 
 #[test]
 fn hand_ins_need_no_valid_text_around_them_and_namesakes_are_joined_by_a_flag() {
-    let hand_in = |browser_mark| {
-        let sender = Sender { identity: "René Li".into(), browser_mark };
-        HandIn { sender, challenges: vec![("elect-s3".into(), Some(CODE.into()))] }.print().into_bytes()
-    };
+    let hand_in = |browser_mark| hand_in("René Li", browser_mark).into_bytes();
     let mails = [b"Ol\xe1, \"Professor\r\n".to_vec(), hand_in(1), b"\xc0\xee".to_vec(), hand_in(2)].concat();
     let (status, notes, names) = save_marks(&mails, &[]);
     assert_eq!((status, names), (Some(0), vec!["René Li".into(); 2]));

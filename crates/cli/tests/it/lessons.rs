@@ -218,8 +218,8 @@ fn the_code_of_every_solution_is_verified() {
         "{lines}"
     );
     assert_eq!(output.status.code(), Some(0));
-    let output = raftarium(&["verify", &codes[0][..codes[0].len() - 3], "elect-s3", "no-such.AAAA"], "");
-    assert_eq!(text(&output.stdout).lines().filter(|line| line.starts_with("refused: ")).count(), 3);
+    let output = raftarium(&["verify", &codes[0][..codes[0].len() - 3], "no-such.AAAA"], "");
+    assert_eq!(text(&output.stdout).lines().filter(|line| line.starts_with("refused: ")).count(), 2);
     assert_eq!(output.status.code(), Some(1));
 }
 

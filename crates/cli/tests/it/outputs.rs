@@ -135,7 +135,7 @@ fn links_permissions_and_streams_stay_what_they_are() {
 }
 
 #[test]
-fn marks_spare_a_list_with_a_column_of_the_teacher() {
+fn marks_spare_a_list_from_which_anything_would_be_lost() {
     let folder = Folder::new();
     folder.run("verify codes.csv --marks marks.csv", 0);
     let list = folder.read("marks.csv");
@@ -145,15 +145,33 @@ fn marks_spare_a_list_with_a_column_of_the_teacher() {
         (list.replacen("Name", "No.,Name", 1), "“No.”"),
         (list.replace("\r\n", ",\r\n"), "without a title"),
         (list.trim_end().to_owned() + ",late\r\n", "without a title"),
+        (list.replacen(",,,", ",,extension granted,", 1), "“extension granted”"),
+        (list.clone() + "Cy,1,1\r\n", "the student “Cy”"),
     ] {
         folder.write("marks.csv", &edited);
         folder.expect_refusal("verify codes.csv --marks marks.csv", "marks.csv", why);
     }
-    // More students and another homework change no column of the teacher's.
+    // More students and more challenges change no column of the teacher's.
     folder.write("marks.csv", &list);
     folder.write("codes.csv", &(folder.read("codes.csv") + &format!("Bo,B,{CODE}\n")));
-    folder.run("verify codes.csv --marks marks.csv --homework outlive-two", 0);
-    assert!(folder.read("marks.csv").contains("\nBo,0,"));
+    folder.run("verify codes.csv --marks marks.csv --homework outlive-two,elect-s3", 0);
+    assert!(folder.read("marks.csv").contains("\nBo,0,1,"));
+    folder.expect_refusal(
+        "verify codes.csv --marks marks.csv --homework outlive-two",
+        "marks.csv",
+        "“Elect S3”",
+    );
+}
+
+#[test]
+fn figures_spare_a_table_with_a_further_column() {
+    let folder = Folder::new();
+    folder.run("run a.raft --figures out", 0);
+    let table = folder.read("out");
+    for edited in [table.replace('\n', ",mine\n"), table.trim_end().to_owned() + ",mine\n"] {
+        folder.write("out", &edited);
+        folder.expect_refusal("run a.raft --figures out", "out", "other columns");
+    }
 }
 
 #[test]

@@ -11,6 +11,8 @@ use crate::sim::statement::Statement;
 const FORBIDDEN_STATEMENTS: [&str; 5] = ["set", "break", "mend", "send", "load"];
 /// The default time limit. It bounds the work of verifying a code.
 const MAX_TIME: Micros = Micros::millis(600_000);
+/// The maximum number of events in an attempt. A fast clock or a duplicating network would otherwise multiply that work.
+pub(super) const MAX_ATTEMPT_EVENTS: u64 = 500_000;
 
 /// A goal to reach from a fixed start, within limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,6 +86,7 @@ impl Challenge {
         if let Some(fault) = stage.play(&self.start).first() {
             return Err(format!("the challenge itself does not begin: {fault}"));
         }
+        stage.max_events = Some(MAX_ATTEMPT_EVENTS);
         let (begin, _) = stage.now();
         let took = Micros(end.0.saturating_sub(begin.0));
         let max = self.within.unwrap_or(MAX_TIME);

@@ -17,6 +17,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use data_encoding::BASE32_NOPAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use serde::{Deserialize, Serialize};
 
 use super::code::checksum;
 
@@ -34,7 +35,7 @@ const MAX_EXPANSION: usize = 16;
 const GROUP_LETTERS: usize = 8;
 
 /// Who has made a hand-in.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Sender {
     /// What the teacher has asked for, such as a name or a student number.
     pub identity: String,
@@ -42,7 +43,7 @@ pub struct Sender {
     pub browser_mark: u64,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct HandIn {
     pub sender: Sender,
     /// The name of each challenge of the homework, with its result code, or `None` if it isn't solved.
@@ -50,12 +51,14 @@ pub struct HandIn {
 }
 
 /// Why a hand-in can't be read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Unreadable {
     /// It is altered or incomplete. Holds its sender, if that part is intact.
     Damaged(Option<Sender>),
     /// A later release has made it.
     Newer,
+    /// Its text has too many damaged codes. It stands for all further ones.
+    TooMany,
 }
 
 /// The version, the browser's mark and the identity.
@@ -138,8 +141,12 @@ fn unpack_body(packed: &[u8]) -> Option<Vec<(String, Option<String>)>> {
     if body.len() > MAX_CHALLENGES {
         return None;
     }
-    let mut challenges = Vec::new();
+    let mut challenges: Vec<(String, _)> = Vec::new();
     for (name, bytes) in body {
+        // Each challenge is replayed once, however often a forged hand-in lists it.
+        if challenges.iter().any(|(known, _)| *known == name) {
+            continue;
+        }
         let code = (!bytes.is_empty()).then(|| format!("{name}.{}", URL_SAFE_NO_PAD.encode(bytes)));
         challenges.push((name, code));
     }

@@ -10,7 +10,7 @@ mod roster;
 mod saved;
 mod similar;
 mod spelling;
-#[cfg(test)]
+#[cfg(all(test, feature = "unpack"))]
 mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,27 +18,34 @@ use std::collections::{BTreeMap, BTreeSet};
 use percent_encoding::percent_decode_str;
 
 use super::code::VerifyError;
-use super::pasted::{Class, Submission};
+use super::pasted::{Author, Class, Submission, Unused};
 use super::verdict::{Confirmed, verify_code};
 use super::{Challenge, Means};
 use crate::script::error::escaped;
-use crate::words::language::{Phrase, phrase};
+use crate::words::join_sentences;
+use crate::words::language::phrase;
 pub use columns::{Column, find_column};
 pub use concern::Concern;
-pub use export::escape_formulas;
 use remarks::Remarks;
 use roster::Student;
 pub use roster::{Choices, Namesakes, Roster};
-pub use saved::{Difference, check_saved_list};
+pub use saved::{Loss, SavedList};
+
+/// A remark lists at most this many other students, so that the list of marks stays linear in the size of the class.
+const MAX_LISTED_NAMES: usize = 3;
+/// What stands between the texts that share a cell.
+const JOINER: &str = " · ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     /// The titles of the challenges.
     pub titles: Vec<String>,
-    /// The students, and the codes that nobody can be given.
+    /// The students, the codes that nobody can be given, and the mails, folders and rows without a hand-in.
     pub rows: Vec<Row>,
     /// The titles of the pasted tables' columns.
     pasted_titles: Vec<String>,
+    /// The files without a hand-in that belong to no single row.
+    unused: Vec<Unused>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,6 +62,23 @@ pub struct Row {
     pub missing: String,
     /// What the teacher should check; empty if there is nothing.
     pub remarks: String,
+    /// Those of the remarks that are about a shared browser or several senders.
+    pub sharing: String,
+    /// Who has sent the codes, as briefly as is known: a mail's sender, a folder, a row's cells, a file or a line.
+    pub senders: String,
+    /// The keys and names of a few students from the same browser, who may be this one.
+    pub browser_users: Vec<(String, String)>,
+    /// The other identities that the teacher counts as this student.
+    pub aliases: Vec<String>,
+    /// Each mail's sender, file or line that the codes came from.
+    origins: String,
+    /// The names of the student's files and attachments that have given no code.
+    unused: Vec<String>,
+    /// Whether this is a mail, a folder or a table's row without a hand-in.
+    is_absent: bool,
+    /// The names that an earlier list may have for this row.
+    earlier_names: BTreeSet<String>,
+    browser_marks: Vec<u64>,
     /// The student's text in the pasted columns that have any.
     cells: BTreeMap<usize, String>,
 }
@@ -155,26 +179,44 @@ impl Marks {
     pub fn new(columns: &[&Challenge], class: &Class, roster: &Roster, judgements: &[&Judgement]) -> Marks {
         let remarks = Remarks::new(class, roster, judgements, columns);
         let mut rows = Vec::new();
+        // The row of each origin; `None` if several rows have it.
+        let mut owners = BTreeMap::new();
         for (position, student) in roster.students.iter().enumerate() {
-            rows.push(Row::new(columns, class, student, judgements, remarks.describe(position)));
+            let mut row = Row::new(columns, class, student, judgements, remarks.describe(position));
+            row.sharing = join_sentences(remarks.describe_sharing(position));
+            let (_, users) = roster.find_browser_users(position);
+            row.browser_users = users.iter().map(|user| (user.key.clone(), user.name.clone())).collect();
+            rows.push(row);
+            for entry in &student.entries {
+                let owner = owners.entry(class.entries[*entry].origin.id).or_insert(Some(position));
+                *owner = owner.filter(|owner| *owner == position);
+            }
         }
-        Marks {
-            titles: columns.iter().map(|challenge| challenge.title.clone()).collect(),
-            rows,
-            pasted_titles: roster.columns.iter().map(|column| column.title.clone()).collect(),
+        let mut unused = Vec::new();
+        for file in &class.unused {
+            match owners.get(&file.origin) {
+                Some(Some(position)) => rows[*position].unused.push(file.name.clone()),
+                Some(None) | None => unused.push(file.clone()),
+            }
         }
+        let titles = columns.iter().map(|challenge| challenge.title.clone()).collect();
+        Marks { titles, rows, pasted_titles: roster.titles.clone(), unused }
     }
 
-    /// Says how many students there are, and how many rows are nobody's.
-    pub fn describe_size(&self) -> Phrase {
+    /// Says how many students there are, how many rows are nobody's, and how many have no hand-in.
+    pub fn describe_size(&self) -> String {
         let students = self.rows.iter().filter(|row| !row.key.is_empty()).count();
-        match self.rows.len() - students {
+        let absent = self.rows.iter().filter(|row| row.is_absent).count();
+        let size = match self.rows.len() - students - absent {
             0 => phrase!("codes.size", n = students),
             rows => phrase!("codes.size.nobody", n = students, rows = rows),
-        }
+        };
+        join_sentences(
+            [size].into_iter().chain((absent > 0).then(|| phrase!("codes.size.absent", n = absent))),
+        )
     }
 
-    /// Returns the titles of all columns. The last one is for remarks.
+    /// Returns the titles of the columns that the page shows. The last one is for remarks.
     pub fn list_headings(&self) -> Vec<&str> {
         let mut headings = vec![phrase!("codes.name").text()];
         headings.extend(self.titles.iter().map(String::as_str));
@@ -207,20 +249,51 @@ impl Row {
             }
             marks.push(mark);
         }
+        let entries = || student.entries.iter().map(|entry| &class.entries[*entry]);
+        let origins = || entries().map(|entry| &*entry.origin);
+        let mut earlier_names = student.aliases.clone();
+        earlier_names.extend([student.name.clone(), student.short_name.clone()]);
+        earlier_names.extend(origins().map(|origin| origin.sender.clone()).filter(|name| !name.is_empty()));
         Row {
             name: name_or_number(&student.name, student.submissions[0]),
             identity: student.identity.join(" "),
             key: spelling::fold(&student.key),
             namesakes: student.namesakes,
             marks,
-            missing: missing.join(" · "),
+            missing: missing.join(JOINER),
             remarks,
+            sharing: String::new(),
+            senders: join_different(
+                origins().map(|it| if it.sender.is_empty() { &it.text } else { &it.sender }),
+            ),
+            browser_users: Vec::new(),
+            aliases: student.aliases.iter().cloned().collect(),
+            origins: join_different(origins().map(|origin| &origin.text)),
+            unused: Vec::new(),
+            is_absent: entries().all(|entry| matches!(entry.author, Author::Absent(_))),
+            earlier_names,
+            browser_marks: student.browser_marks.iter().copied().collect(),
             cells: student.cells.clone(),
         }
     }
 
     pub fn count_solved(&self) -> usize {
         self.marks.iter().filter(|mark| matches!(mark, Mark::Solved { .. })).count()
+    }
+}
+
+fn join_different<'a>(texts: impl Iterator<Item = &'a String>) -> String {
+    let mut seen = BTreeSet::new();
+    texts.map(String::as_str).filter(|text| seen.insert(*text)).collect::<Vec<_>>().join(JOINER)
+}
+
+impl Choices {
+    /// Takes back all aliases of the student with this key.
+    pub fn separate(&mut self, marks: &Marks, key: &str) {
+        let rows = marks.rows.iter().filter(|row| row.key == key);
+        let aliases: BTreeSet<String> =
+            rows.flat_map(|row| &row.aliases).map(|it| spelling::fold(it)).collect();
+        self.aliases.retain(|(alias, _)| !aliases.contains(&spelling::fold(alias)));
     }
 }
 

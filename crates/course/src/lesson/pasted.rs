@@ -1,33 +1,49 @@
-//! Reads what a class has handed in: mails, a form's export, a typed list, or several files of those.
+//! Reads what a class has handed in: mails, a form's export, a typed list, or files, folders and archives of those.
 //!
-//! A [hand-in](super::hand_in) names its student, so the text around it plays no part. A result code that stands alone names
-//! nobody. It is kept with its row of a table, or else with the text on its own line. Nothing here decides who a student
-//! is; the [marks](super::marks) do.
+//! With the feature `unpack`, an `Unpacker` turns each of those into a [`Source`], and [`Class::read`] finds the codes in the sources.
+//!
+//! A [hand-in](super::hand_in) names its student, so the text around it only says where it came from. A result code that
+//! stands alone names nobody. It is kept with its row of a table, or else with the text on its own line. Nothing here decides
+//! who a student is; the [marks](super::marks) do.
 
+#[cfg(all(test, feature = "unpack"))]
+mod account_tests;
+#[cfg(feature = "unpack")]
+mod archive;
 mod codes;
+#[cfg(feature = "unpack")]
+mod folders;
 mod hand_ins;
 mod letters;
+#[cfg(feature = "unpack")]
 mod mail;
+mod origin;
 mod outline;
+mod reader;
 mod source;
 mod table;
-#[cfg(test)]
+#[cfg(all(test, feature = "unpack"))]
 mod tests;
+#[cfg(feature = "unpack")]
+mod unpack;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::hand_in::{HandIn, Sender, Unreadable};
-use crate::script::plain_text::NotText;
+use super::code::Code;
+use super::hand_in::Sender;
+use crate::raft::Micros;
 use crate::words::language::{Phrase, phrase};
-use outline::{Item, Outline, clean, count_codes, has_text, strip_codes};
-use source::Part;
-pub use source::Source;
+pub(super) use origin::Origin;
+use outline::clean;
+pub use source::{Obstacle, Source};
 pub(super) use table::Title;
+#[cfg(feature = "unpack")]
+pub use unpack::{Decoder, MAX_FILE_BYTES, MAX_FILES, MAX_PART_BYTES, Rejection, Unpacker, decode_utf8};
 
-/// The maximum size of a file with codes.
-pub const MAX_SOURCE_BYTES: usize = 16 << 20;
+/// A solution that lasts longer takes a noticeable time to replay.
+const SLOW_SOLUTION: Micros = Micros::millis(60_000);
 /// Each verdict repeats its student's name, so this limit keeps the output linear.
 const MAX_LABEL_CHARS: usize = 300;
 
@@ -40,7 +56,7 @@ pub struct Place {
     pub line: usize,
 }
 
-/// Why a source with nameless codes is refused: they could be credited to the wrong students.
+/// Why a class is refused: it is too large, or nameless codes could be credited to the wrong students.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     pub place: Place,
@@ -58,6 +74,10 @@ pub enum Flaw {
     Misaligned,
     /// A row has more than this number of cells.
     TooWide(usize),
+    /// The text has more than this number of lines and cells.
+    TooLong(usize),
+    /// The class has more than this number of codes and rows.
+    TooMany(usize),
 }
 
 /// A result code, or the lack of one.
@@ -65,9 +85,9 @@ pub enum Flaw {
 pub enum Submission {
     /// A result code, which may be damaged or wrong.
     Code(String),
-    /// A table's row, or a hand-in, without any code.
+    /// A mail, a student's folder, a table's row or a hand-in without any code.
     Missing,
-    /// A hand-in that can't be read, or a source without any code. Holds the reason.
+    /// A hand-in that can't be read, or a file in a class without any code. Holds the reason.
     Unreadable(String),
 }
 
@@ -75,23 +95,42 @@ pub enum Submission {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Class {
     pub submissions: Vec<Submission>,
-    /// The lines without a code, in the sources that have nameless codes. A student may be among them.
+    /// The lines without a code, around tables and in the lists of nameless codes. A student may be among them.
     pub skipped: Vec<(Place, String)>,
+    pub unused: Vec<Unused>,
     /// The challenges that the hand-ins list, whether solved or not.
     pub(super) assigned: Vec<String>,
     pub(super) entries: Vec<Entry>,
-    /// The columns of each table.
-    pub(super) tables: Vec<Vec<Title>>,
-    /// The intact hand-ins so far. A mail often has the same one as text, as HTML and in a quotation.
-    seen: BTreeSet<HandIn>,
+    pub(super) tables: Vec<Heading>,
+}
+
+/// A file or an attachment that has given no code.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unused {
+    pub(super) name: String,
+    /// The sender of its mail; empty if it is no attachment.
+    pub(super) sender: String,
+    /// A clause that names it, and says why.
+    pub(super) why: String,
+    /// The [`Origin::id`] that a code in it would have had.
+    pub(super) origin: usize,
+}
+
+/// The columns of a table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Heading {
+    pub titles: Vec<Title>,
+    /// Whether the table has nameless codes, so that its cells identify the students.
+    pub has_names: bool,
 }
 
 /// A hand-in, a table's row, or a line of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
     pub place: Place,
+    pub origin: Arc<Origin>,
     pub author: Author,
-    /// The positions of its submissions. There is at least one.
+    /// The positions of its submissions. There is at least one. Equal hand-ins from different origins share theirs.
     pub submissions: Range<usize>,
 }
 
@@ -110,139 +149,37 @@ pub(super) enum Author {
         block: usize,
     },
     Unknown,
+    /// A mail, a student's folder or a row among hand-ins has no code. Holds its description.
+    Absent(String),
 }
 
 /// Returns the result codes that stand alone in a text, without line breaks and surrounding punctuation.
 pub(super) fn list_codes(text: &str) -> Vec<String> {
-    codes::find(&clean(text)).into_iter().map(|(_, code)| code).collect()
+    codes::find(&clean(text)).map(|(_, code)| code).collect()
 }
 
 impl Class {
-    /// Reads the sources in their order. One without any code gives a submission that is refused.
+    /// Reads the sources in their order. The mails and students' folders without a code come last.
     ///
     /// # Errors
-    /// If a source has nameless codes, and is a broken table or no UTF-8 text.
+    /// If the class is too large, or a file has nameless codes and is a broken table or no UTF-8 text.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn read<'a>(sources: impl IntoIterator<Item = &'a Source>) -> Result<Class, Refusal> {
-        let mut class = Class::default();
-        for source in sources {
-            let name: Arc<str> = source.name.as_str().into();
-            let parts = source.list_parts();
-            if parts.iter().all(|part| part.outline.items.is_empty()) {
-                let why = match &*name {
-                    "" => phrase!("codes.none").to_string(),
-                    name => phrase!("codes.none.file", name = name).to_string(),
-                };
-                class.add_entry(
-                    Place { source: name.clone(), line: 1 },
-                    Author::Unknown,
-                    [Submission::Unreadable(why)],
-                );
-            }
-            for Part { line: part_line, check, outline } in parts {
-                let locate = |line| Place { source: name.clone(), line: part_line.unwrap_or(line) };
-                class
-                    .add_outline(outline, check, &locate)
-                    .map_err(|(line, flaw)| Refusal { place: locate(line), flaw })?;
-            }
-        }
-        class.seen.clear();
-        Ok(class)
+        reader::read(&Vec::from_iter(sources))
     }
 
-    fn add_outline(
-        &mut self,
-        mut outline: Outline,
-        check: Result<(), NotText>,
-        locate: &dyn Fn(usize) -> Place,
-    ) -> Result<(), (usize, Flaw)> {
-        let needs_names = outline.needs_names();
-        let mut items = std::mem::take(&mut outline.items)
-            .into_iter()
-            .zip(outline.item_lines.iter().map(|line| locate(*line)));
-        if !needs_names {
-            for (item, place) in items {
-                let codes = self.add_hand_ins([(item, place.clone())].into_iter());
-                self.add_entry(place, Author::Line { text: String::new(), block: 0 }, codes);
-            }
-            return Ok(());
-        }
-        check.map_err(|NotText { line, has_nul }| (line, Flaw::NotText { has_nul }))?;
-        if let Some(table::Table { columns, rows, skipped }) = table::read(&outline)? {
-            for row in rows {
-                let mut codes = self.add_hand_ins(items.by_ref().take(row.code_count));
-                codes.extend((row.code_count == 0).then_some(Submission::Missing));
-                self.add_entry(
-                    locate(row.line),
-                    Author::Row { table: self.tables.len(), cells: row.cells },
-                    codes,
-                );
-            }
-            self.tables.push(columns);
-            self.skipped.extend(skipped.iter().map(|(line, text)| (locate(*line), shorten(text))));
-            return Ok(());
-        }
-        let mut offset = 0;
-        for line in outline.text.split_inclusive('\n') {
-            let place = locate(outline.find_line(offset));
-            offset += line.len();
-            if count_codes(line) == 0 {
-                self.skipped.extend(has_text(line).then(|| (place, shorten(line))));
-                continue;
-            }
-            let codes = self.add_hand_ins(items.by_ref().take(count_codes(line)));
-            self.add_entry(place, Author::Line { text: strip_codes(line), block: self.skipped.len() }, codes);
-        }
-        Ok(())
-    }
-
-    /// Adds the hand-ins among some items, and returns the other codes.
-    fn add_hand_ins(&mut self, items: impl Iterator<Item = (Item, Place)>) -> Vec<Submission> {
-        let mut nameless = Vec::new();
-        for (item, place) in items {
-            match item {
-                Item::Nameless(code) => nameless.push(Submission::Code(code)),
-                Item::HandIn(Ok(hand_in)) => self.add_hand_in(place, hand_in),
-                Item::HandIn(Err(Unreadable::Damaged(sender))) => {
-                    let why = phrase!("codes.damaged", place = place.describe()).to_string();
-                    self.add_entry(
-                        place,
-                        sender.map_or(Author::Unknown, Author::Sender),
-                        [Submission::Unreadable(why)],
-                    );
-                }
-                Item::HandIn(Err(Unreadable::Newer)) => {
-                    let why = phrase!("codes.newer", place = place.describe()).to_string();
-                    self.add_entry(place, Author::Unknown, [Submission::Unreadable(why)]);
-                }
+    /// Returns for each submission the mail's sender, the file or the row from which its hand-in came first. The text is empty
+    /// for a nameless code, and for a hand-in that was merely pasted.
+    pub fn list_origins(&self) -> Vec<&str> {
+        let mut origins = vec![""; self.submissions.len()];
+        for Entry { place, origin, author, submissions } in self.entries.iter().rev() {
+            let text = if origin.row.is_some() { &origin.sender } else { &origin.text };
+            if matches!(author, Author::Sender(_)) && (!origin.sender.is_empty() || !place.source.is_empty())
+            {
+                origins[submissions.clone()].fill(text);
             }
         }
-        nameless
-    }
-
-    fn add_hand_in(&mut self, place: Place, hand_in: HandIn) {
-        if !self.seen.insert(hand_in.clone()) {
-            return;
-        }
-        let HandIn { sender, challenges } = hand_in;
-        let mut codes = Vec::new();
-        for (name, code) in challenges {
-            self.assigned.push(name);
-            codes.extend(code.map(Submission::Code));
-        }
-        if codes.is_empty() {
-            codes.push(Submission::Missing);
-        }
-        self.add_entry(place, Author::Sender(sender), codes);
-    }
-
-    /// Adds an entry, unless it has no submissions.
-    fn add_entry(&mut self, place: Place, author: Author, submissions: impl IntoIterator<Item = Submission>) {
-        let start = self.submissions.len();
-        self.submissions.extend(submissions);
-        if self.submissions.len() > start {
-            self.entries.push(Entry { place, author, submissions: start..self.submissions.len() });
-        }
+        origins
     }
 
     /// Returns for each submission the position of the first one with the same code, so that each code is replayed once.
@@ -258,7 +195,7 @@ impl Class {
 
     /// Returns whether this class has all tables of an earlier one, so that the columns chosen for those still apply.
     pub fn has_tables_of(&self, earlier: &Class) -> bool {
-        earlier.tables.iter().all(|table| self.tables.contains(table))
+        earlier.tables.iter().all(|table| !table.has_names || self.tables.contains(table))
     }
 }
 
@@ -270,9 +207,21 @@ impl Submission {
         }
     }
 
+    /// Returns whether replaying it takes a noticeable time.
+    pub fn is_slow(&self) -> bool {
+        self.code().is_some_and(|code| Code::read(code).is_ok_and(|code| code.end.0.0 > SLOW_SOLUTION.0))
+    }
+
     /// Returns the name of the challenge, with which the code begins; empty if there is no code.
     pub fn challenge(&self) -> &str {
         self.code().and_then(|code| code.split('.').next()).unwrap_or_default()
+    }
+}
+
+impl Unused {
+    /// Says why it has given no code, and whose attachment it is.
+    pub fn describe(&self) -> String {
+        if self.sender.is_empty() { self.why.clone() } else { format!("{} ({})", self.why, self.sender) }
     }
 }
 
@@ -293,6 +242,8 @@ impl Refusal {
             Flaw::UnpairedQuote => phrase!("codes.table.quote", place = place),
             Flaw::Misaligned => phrase!("codes.table.misaligned", place = place),
             Flaw::TooWide(max) => phrase!("codes.table.wide", place = place, n = max),
+            Flaw::TooLong(max) => phrase!("codes.table.long", place = place, n = max),
+            Flaw::TooMany(max) => phrase!("codes.excess.codes", place = place, n = max),
         }
     }
 }

@@ -38,6 +38,8 @@ pub struct Stage {
     trail: DigestTrail,
     /// How much of [`MAX_EVENTS`] the blocks have used, those of earlier runs included.
     pub(super) spent: u64,
+    /// The number of events at which replayed actions and waits fail; `None` for no limit.
+    pub(super) max_events: Option<u64>,
 }
 
 impl Stage {
@@ -143,7 +145,7 @@ impl Stage {
         let line = Line::Act(act.statement.clone());
         self.session.names().check(&line, &line.to_string()).map_err(|error| error.message())?;
         self.advance_to(act.at, act.nth)?;
-        into_result(self.record_line(&line, &mut { u64::MAX }))
+        self.replay_line(&line)
     }
 
     /// Advances to just after the `nth` event at time `at`.
@@ -152,7 +154,13 @@ impl Stage {
     /// If that moment is past, or never comes.
     pub fn advance_to(&mut self, at: Time, nth: u32) -> Result<(), String> {
         self.ensure_started()?;
-        into_result(self.record_line(&Line::At { time: at, nth: Some(nth), line: None }, &mut { u64::MAX }))
+        self.replay_line(&Line::At { time: at, nth: Some(nth), line: None })
+    }
+
+    fn replay_line(&mut self, line: &Line) -> Result<(), String> {
+        let mut left =
+            self.max_events.map_or(u64::MAX, |max| max.saturating_sub(self.event_times.len() as u64));
+        into_result(self.record_line(line, &mut left))
     }
 
     /// Returns an attempt that begins here; `None` if the run hasn't begun.

@@ -141,6 +141,8 @@ pub struct Results {
     pub marks: Option<Result<Marks, String>>,
     /// The position of the submission whose solution was opened last.
     pub opened: Option<usize>,
+    /// Whether the tab has no room for it, so that a reload would lose it.
+    pub is_too_large: bool,
 }
 
 impl Results {
@@ -207,6 +209,11 @@ impl Course {
     /// Closes the table of result codes, and keeps what was pasted.
     pub(crate) fn close_results(&mut self) {
         self.closed_results = self.results.take().or(self.closed_results.take());
+    }
+
+    /// Returns the table of result codes, whether it is open or closed.
+    pub fn find_results(&self) -> Option<&Results> {
+        self.results.as_deref().or(self.closed_results.as_deref())
     }
 
     /// Returns today's challenge, once the date and the index are known.

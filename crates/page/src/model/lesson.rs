@@ -68,7 +68,14 @@ pub enum MarksAction {
     ToggleColumn(String),
     /// Joins the namesakes whose rows have this key, or separates them again.
     ToggleJoin(String),
-    /// Adds files that were dropped or chosen. An `Err` says why one can't be read.
+    /// Counts the student with the key `alias` as the one with the key `name`, who has used the same browser.
+    AddAlias {
+        alias: String,
+        name: String,
+    },
+    /// Takes back the aliases of the student with this key.
+    RemoveAliases(String),
+    /// Adds files and folders that were dropped or chosen. An `Err` says why one can't be read.
     AddFiles(Vec<Result<Source, String>>),
     RemoveFiles,
     /// Plays the submission at this position.

@@ -8,7 +8,6 @@ use crate::base::selection::Selection;
 use crate::first_screen::stage::{self, comparison, log_editor, repair, skip};
 use crate::first_screen::{demo_editor, guide};
 use crate::lesson::hand_in::is_saved_hand_in;
-use crate::lesson::pasted::Source;
 use crate::model::action::{
     Action, DownloadAction, FieldAction, HistoryAction, LeaveAction, OpenAction, PageAction, QueueAction,
     RingAction, SeekAction, StoryAction, TimeAction, ToolAction,
@@ -255,7 +254,7 @@ fn open(model: &mut Model, action: OpenAction) {
         }
         OpenAction::Text { name, text } => opening::on_text_loaded(model, &name, text),
         OpenAction::File { name, text: Ok(text) } if is_saved_hand_in(&text) => {
-            results::add_files(model, vec![Ok(Source { name, text, is_damaged: false })]);
+            results::add_text(model, &name, &text);
         }
         OpenAction::File { name, text } => {
             model.services.pending.opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());

@@ -239,7 +239,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
             crate::shell::course::update::update(model, LessonAction::Show);
         }
         Target::DailyChallenge => crate::shell::course::update::update(model, LessonAction::OpenDaily),
-        Target::Verify(code) => crate::shell::course::update::update(model, LessonAction::ShowResults(code)),
+        Target::Verify(code) => crate::shell::course::results::open_link(model, code),
         Target::Logs(table) => exercises::open_table(model, &table),
         Target::Puzzle(number) => exercises::open_puzzle(model, number),
         Target::Figure2(id) => settings::open_library(model, figure_2::find_library_tab(&id)),

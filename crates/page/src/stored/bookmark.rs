@@ -53,18 +53,21 @@ pub struct Bookmark {
     pub puzzle: Option<PuzzleBookmark>,
     pub round: Option<StoredRound>,
     pub comparison: Option<ComparisonBookmark>,
-    /// The result codes that were pasted for checking; `None` if their table is closed, and in a place that was left.
+    /// The result codes that were pasted for checking, in a bookmark of an earlier release; `None` if their table was closed.
+    /// Now the visit has them, and what the next four fields hold.
+    #[serde(skip_serializing)]
     pub result_codes: Option<String>,
     /// The files that were dropped beside them: each one's name, its text, and whether it has bytes that aren't UTF-8.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing)]
     pub result_files: Vec<(String, String, bool)>,
     /// The namesakes among those codes whom the teacher has joined.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing)]
     pub joined_students: Vec<String>,
     /// The homework by which those codes are marked.
+    #[serde(skip_serializing)]
     pub marked_homework: String,
     /// The columns that identify a student among those codes; `None` if none is ticked.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing)]
     pub student_columns: Option<Vec<String>>,
     pub shows_result_codes: bool,
     /// The playhead in the past of real servers, with a hash of their recording's set-up; `None` at their present.

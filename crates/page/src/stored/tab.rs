@@ -31,6 +31,9 @@ pub struct StoredVisit {
     /// The attempts at tasks: the student, whether the lesson isn't ours, the task's address, and the saved run.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub attempts: Vec<(u32, bool, String, String)>,
+    /// The list of marks as JSON, which is a [`StoredMarks`](super::marks::StoredMarks); empty if there is none.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub marks: String,
 }
 
 #[derive(Serialize, Deserialize)]

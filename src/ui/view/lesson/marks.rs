@@ -57,7 +57,7 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
                 <span>{ phrase!("codes.marks.help").text() }</span>
                 { button("btn", phrase!("codes.marks.save").text(), MarksAction::Save.into(), send) }
             </div>
-            <p class="class-size" aria-live="polite">{ marks.describe_size().to_string() }</p>
+            <p class="class-size" aria-live="polite">{ marks.describe_size() }</p>
             <div class="mark-list" role="region" aria-label={phrase!("codes.marks").text()} tabindex="0">
                 <table>
                     <thead><tr>{ for headings }</tr></thead>
@@ -95,21 +95,33 @@ fn draw_row(row: &Row, marks: &Marks, opened: Option<usize>, send: &Callback<Msg
     };
     html! {
         <tr>
-            <th scope="row">{ &row.name }</th>
+            <th scope="row">{ &row.name }if row.senders != row.name { <small class="senders">{ &row.senders }</small> }</th>
             { for row.marks.iter().zip(&marks.titles).map(draw_cell) }
             <td>{ format!("{} / {}", row.count_solved(), row.marks.len()) }</td>
             <td>{ &row.missing }</td>
-            <td>{ &row.remarks }{ draw_join_button(row, send) }</td>
+            <td>{ &row.remarks }{ draw_join_buttons(row, send) }</td>
         </tr>
     }
 }
 
-fn draw_join_button(row: &Row, send: &Callback<Msg>) -> Html {
-    let text = match row.namesakes {
-        Namesakes::None => return Html::default(),
-        Namesakes::Apart(_) => phrase!("codes.join").text(),
-        Namesakes::Joined(_) => phrase!("codes.join.undo").text(),
+fn draw_join_buttons(row: &Row, send: &Callback<Msg>) -> Html {
+    let key = || row.key.clone();
+    let undo = || phrase!("codes.join.undo").to_string();
+    let mut buttons = match row.namesakes {
+        Namesakes::None => Vec::new(),
+        Namesakes::Apart(_) => vec![(phrase!("codes.join").to_string(), MarksAction::ToggleJoin(key()))],
+        Namesakes::Joined(_) if row.aliases.is_empty() => vec![(undo(), MarksAction::ToggleJoin(key()))],
+        // One press takes back the aliases, and the next one separates the namesakes.
+        Namesakes::Joined(_) => Vec::new(),
     };
-    let onclick = send_on_click(MarksAction::ToggleJoin(row.key.clone()).into(), send);
-    html! { <button class="btn join" aria-label={format!("{text} · {}", row.name)} {onclick}>{ text }</button> }
+    for (other, name) in &row.browser_users {
+        let text = phrase!("codes.join.alias", name = name).to_string();
+        buttons.push((text, MarksAction::AddAlias { alias: key(), name: other.clone() }));
+    }
+    buttons.extend((!row.aliases.is_empty()).then(|| (undo(), MarksAction::RemoveAliases(key()))));
+    let draw = |(text, action): (String, MarksAction)| {
+        let label = format!("{text} · {}", row.name);
+        html! { <button class="btn join" aria-label={label} onclick={send_on_click(action.into(), send)}>{ text }</button> }
+    };
+    buttons.into_iter().map(draw).collect()
 }

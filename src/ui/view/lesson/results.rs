@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::lesson::code::VerifyError;
 use crate::lesson::marks::name_or_number;
-use crate::lesson::pasted::Place;
+use crate::lesson::pasted::{Place, Unused};
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
 use crate::ui::browser::dropped_files;
@@ -60,11 +60,11 @@ pub(crate) fn view(course: &Course, results: &Rc<Results>, send: &Callback<Msg>)
 /// Draws the button that adds files, and the files that were added.
 fn draw_files(results: &Results, send: &Callback<Msg>) -> Html {
     let send_files = send.clone();
-    let onchange = move |event: Event| {
+    let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        field.files().iter().for_each(|files| dropped_files::open(files, send_files.clone()));
+        field.files().iter().for_each(|files| dropped_files::open_chosen(files, send_files.clone()));
         field.set_value("");
-    };
+    });
     let added = match results.files.len() {
         0 => phrase!("codes.files.none"),
         1..=MAX_NAMED_FILES => {
@@ -75,13 +75,15 @@ fn draw_files(results: &Results, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="row class-files">
-                <label class="btn">{ phrase!("codes.files.add").text() }<input class="out-of-sight" type="file" multiple=true {onchange} /></label>
+                <label class="btn">{ phrase!("codes.files.add").text() }<input class="out-of-sight" type="file" multiple=true onchange={onchange.clone()} /></label>
+                <label class="btn">{ phrase!("codes.files.folder").text() }<input class="out-of-sight" type="file" webkitdirectory=true {onchange} /></label>
                 <span>{ added.to_string() }</span>
                 if !results.files.is_empty() {
                     <button class="btn quiet" onclick={send_on_click(MarksAction::RemoveFiles.into(), send)}>{ phrase!("codes.files.remove").text() }</button>
                 }
             </p>
             { for results.unread_files.iter().chain(&results.refusal).map(|why| html! { <p class="refused" role="alert">{ why }</p> }) }
+            if results.is_too_large { <p class="refused" role="alert">{ phrase!("codes.too_large").text() }</p> }
         </>
     }
 }
@@ -119,8 +121,17 @@ fn Table(TableProps { results, send }: &TableProps) -> Html {
             <p role="status" aria-busy={is_busy.to_string()}>{ summary }</p>
             { marks::column_choice(&results.roster, send) }
             { marks::view(results, send) }
-            if !is_busy && done > 0 { { draw_skipped(&results.class.skipped) }{ draw_verdicts(results) } }
+            if !is_busy && done > 0 { { draw_unused(&results.class.unused) }{ draw_skipped(&results.class.skipped) }{ draw_verdicts(results) } }
         </>
+    }
+}
+
+fn draw_unused(files: &[Unused]) -> Html {
+    html! {
+        if !files.is_empty() {
+            <p>{ phrase!("codes.unused").text() }</p>
+            <ul class="skipped-rows">{ for files.iter().map(|file| html! { <li>{ file.describe() }</li> }) }</ul>
+        }
     }
 }
 

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::spelling::fold;
-use crate::lesson::pasted::{Author, Class, Title, shorten};
+use crate::lesson::pasted::{Author, Class, Heading, Title, shorten};
 use crate::words::language::phrase;
 
 /// A longer cell is an answer, and isn't shown as a name.
@@ -31,7 +31,10 @@ pub struct Column {
 
 /// The columns, and each entry's cells in them.
 pub(super) struct Grid<'a> {
+    /// The columns of the tables with nameless codes, and then those that only tables of hand-ins have.
     pub columns: Vec<Column>,
+    /// The number of the former, which the teacher can tick.
+    pub choices: usize,
     class: &'a Class,
     /// The position among `columns` of each column of each table.
     tables: Vec<Vec<usize>>,
@@ -40,9 +43,12 @@ pub(super) struct Grid<'a> {
 impl<'a> Grid<'a> {
     /// Collects the columns, and ticks those that the teacher has named.
     pub fn new(class: &'a Class, names: &[String]) -> Grid<'a> {
-        let mut grid = Grid { columns: Vec::new(), class, tables: Vec::new() };
+        let tables = vec![Vec::new(); class.tables.len()];
+        let mut grid = Grid { columns: Vec::new(), choices: 0, class, tables };
         let mut known = BTreeMap::new();
-        for titles in &class.tables {
+        let mut headings: Vec<_> = class.tables.iter().enumerate().collect();
+        headings.sort_by_key(|(_, heading)| !heading.has_names);
+        for (table, Heading { titles, has_names }) in headings {
             let mut ids = BTreeSet::new();
             let mut positions = Vec::new();
             for title in titles {
@@ -51,11 +57,14 @@ impl<'a> Grid<'a> {
                 grid.columns.extend((position == grid.columns.len()).then_some(column));
                 positions.push(position);
             }
-            grid.tables.push(positions);
+            grid.tables[table] = positions;
+            if *has_names {
+                grid.choices = grid.columns.len();
+            }
         }
         grid.measure_columns();
         for name in names {
-            if let Some(position) = find_column(&grid.columns, name) {
+            if let Some(position) = find_column(&grid.columns[..grid.choices], name) {
                 grid.columns[position].is_ticked = true;
             }
         }
@@ -79,16 +88,16 @@ impl<'a> Grid<'a> {
         }
     }
 
-    /// Returns a row's cells that aren't empty, each with its position among the columns. Other authors have none.
-    pub fn list_cells_as_typed(&self, author: &'a Author) -> Vec<(usize, &'a str)> {
-        let Author::Row { table, cells } = author else { return Vec::new() };
-        let all = self.tables[*table].iter().copied().zip(cells.iter().map(String::as_str));
+    /// Returns a row's cells that aren't empty, each with its position among the columns.
+    pub fn list_cells_as_typed(&self, table: usize, cells: &'a [String]) -> Vec<(usize, &'a str)> {
+        let all = self.tables[table].iter().copied().zip(cells.iter().map(String::as_str));
         all.filter(|(_, cell)| !cell.is_empty()).collect()
     }
 
-    /// Returns only those cells that could identify somebody, and not a dash.
+    /// Returns only those cells that could identify somebody, and not a dash. Other authors than rows have none.
     pub fn list_cells(&self, author: &'a Author) -> Vec<(usize, &'a str)> {
-        let mut cells = self.list_cells_as_typed(author);
+        let Author::Row { table, cells } = author else { return Vec::new() };
+        let mut cells = self.list_cells_as_typed(*table, cells);
         cells.retain(|(_, cell)| cell.contains(char::is_alphanumeric));
         cells
     }
@@ -98,7 +107,7 @@ impl<'a> Grid<'a> {
         let text = match author {
             Author::Sender(sender) => &sender.identity,
             Author::Line { text, .. } => text,
-            Author::Unknown => return Vec::new(),
+            Author::Unknown | Author::Absent(_) => return Vec::new(),
             Author::Row { table, .. } => {
                 let has_tick = self.has_tick(*table);
                 // Without a tick, any column will do, so take one that reads like a name.
@@ -126,7 +135,9 @@ impl<'a> Grid<'a> {
             || entries.iter().map(|entry| &entry.author).filter(|it| !matches!(it, Author::Sender(_)));
         let usual: Vec<String> = nameless().map(|author| make_key(&self.identify(author))).collect();
         let usual_groups = number_groups(&usual);
-        let open: BTreeSet<usize> = (0..self.tables.len()).filter(|table| !self.has_tick(*table)).collect();
+        let open: BTreeSet<usize> = (0..self.tables.len())
+            .filter(|table| self.class.tables[*table].has_names && !self.has_tick(*table))
+            .collect();
         let candidates: BTreeSet<usize> = open.iter().flat_map(|table| self.tables[*table].clone()).collect();
         candidates.into_iter().any(|column| {
             let mut keys = usual.clone();

@@ -3,6 +3,7 @@
 //! A code stays valid when its challenge gets a new goal or a stricter `do` block, so that nobody loses a mark they earned.
 
 use crate::lesson::attempt::MAX_WAIT;
+use crate::lesson::challenge::MAX_ATTEMPT_EVENTS;
 use crate::lesson::code::Code;
 use crate::lesson::verdict::Confirmed;
 use crate::lesson::{Challenge, Means, Stage};
@@ -58,6 +59,7 @@ fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
     }
     let mut stage = Stage::default();
     stage.play(&challenge.start);
+    stage.max_events = Some(MAX_ATTEMPT_EVENTS);
     let (begin, _) = stage.now();
     let own_begin = code.end.0.0.saturating_sub(took.0);
     let shift = |at: Time| begin + Micros(at.0.saturating_sub(own_begin));

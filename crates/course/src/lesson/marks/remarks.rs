@@ -4,15 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::roster::{Namesakes, Roster, Student};
 use super::spelling::list_plain_words;
-use super::{Judgement, name_or_number, similar};
+use super::{Judgement, MAX_LISTED_NAMES, name_or_number, similar};
 use crate::lesson::Challenge;
 use crate::lesson::code::VerifyError;
-use crate::lesson::pasted::{Author, Class, Submission};
+use crate::lesson::pasted::{Author, Class, Entry, Submission};
 use crate::words::join_sentences;
 use crate::words::language::{Phrase, Slot, phrase};
-
-/// A remark lists at most this many other students, so that the list of marks stays linear in the size of the class.
-const MAX_LISTED_NAMES: usize = 3;
 
 pub(super) struct Remarks<'a> {
     class: &'a Class,
@@ -33,7 +30,7 @@ impl<'a> Remarks<'a> {
         judgements: &'a [&'a Judgement],
         columns: &'a [&'a Challenge],
     ) -> Remarks<'a> {
-        let identical = roster.group_identical(class);
+        let identical = roster.group_identical(class, judgements);
         let mut group_of = BTreeMap::new();
         for (position, group) in identical.iter().enumerate() {
             group_of.extend(group.iter().map(|submission| (*submission, position)));
@@ -46,6 +43,7 @@ impl<'a> Remarks<'a> {
     pub fn describe(&self, position: usize) -> String {
         let student = &self.roster.students[position];
         let mut remarks = self.describe_identity(student);
+        remarks.extend(self.describe_sharing(position));
         if !self.similar[position].is_empty() {
             let names = self.similar[position].iter().map(|other| &self.roster.students[*other].name);
             remarks.push(phrase!("codes.remark.similar", names = Slot::list(names.take(MAX_LISTED_NAMES))));
@@ -56,12 +54,48 @@ impl<'a> Remarks<'a> {
         join_sentences(remarks)
     }
 
+    /// Says whether the student shares a browser with others, or a hand-in with other senders.
+    pub fn describe_sharing(&self, position: usize) -> Vec<Phrase> {
+        let mut remarks = Vec::new();
+        match self.roster.find_browser_users(position) {
+            (0, _) => {}
+            (1..=MAX_LISTED_NAMES, users) => {
+                remarks.push(phrase!(
+                    "codes.remark.browser",
+                    names = Slot::list(users.iter().map(|it| &it.name))
+                ));
+            }
+            (n, _) => remarks.push(phrase!("codes.remark.browser.many", n = n)),
+        }
+        let entries = self.roster.students[position].entries.iter().map(|entry| &self.class.entries[*entry]);
+        let mut addresses = BTreeSet::new();
+        let mut senders = Vec::new();
+        for Entry { origin, author, .. } in entries {
+            if matches!(author, Author::Sender(_))
+                && !origin.address.is_empty()
+                && addresses.insert(&origin.address)
+            {
+                senders.push(&origin.sender);
+            }
+        }
+        if senders.len() > 1 {
+            remarks.push(phrase!("codes.remark.senders", names = Slot::list(senders)));
+        }
+        remarks
+    }
+
     fn describe_identity(&self, student: &Student) -> Vec<Phrase> {
         let entries = || student.entries.iter().map(|entry| &self.class.entries[*entry]);
         let first = &self.class.entries[student.entries[0]];
         let mut remarks = Vec::new();
-        if student.name.is_empty() && first.author != Author::Unknown {
+        if student.name.is_empty() && !matches!(first.author, Author::Unknown | Author::Absent(_)) {
             remarks.push(phrase!("codes.remark.nobody", place = first.place.describe()));
+        }
+        if let Author::Absent(place) = &first.author {
+            remarks.push(phrase!("codes.remark.absent", place = place));
+        }
+        if !student.aliases.is_empty() {
+            remarks.push(phrase!("codes.remark.aliases", names = Slot::list(&student.aliases)));
         }
         match student.namesakes {
             Namesakes::None => {}

@@ -14,7 +14,7 @@ fn challenge(id: &str, title: &str, goal: &str) -> Challenge {
         id: id.into(),
         title: title.into(),
         level: 1,
-        par: 1,
+        par: 3,
         most: None,
         within: None,
         only: None,
@@ -52,14 +52,14 @@ fn read(texts: &[&str]) -> Class {
             actions += 1;
             text += &(code(piece.chars().next().unwrap(), actions) + &piece[1..]);
         }
-        sources.push(Source::pasted(text));
+        sources.push(Source::from_text("", &text).unwrap());
     }
     Class::read(&sources).unwrap()
 }
 
 fn choose(columns: &[&str], joined: &[&str]) -> Choices {
     let own = |texts: &[&str]| texts.iter().map(|text| text.to_string()).collect();
-    Choices { columns: own(columns), joined: own(joined) }
+    Choices { columns: own(columns), joined: own(joined), aliases: Vec::new() }
 }
 
 fn mark(texts: &[&str], choices: &Choices) -> Marks {
@@ -156,13 +156,74 @@ fn nearly_equal_identities_are_pointed_out() {
 }
 
 #[test]
-fn identical_solutions_are_pointed_out_in_few_words() {
-    let class = |size| {
-        String::from_iter((0..size).map(|n| hand_in(&n.to_string(), n, &[('A', 1), ('B', n as usize)])))
+fn identical_solutions_are_pointed_out_in_few_words_unless_there_are_hardly_any_others() {
+    let remark = |size, actions| {
+        let hand_in = |n: u64| hand_in(&n.to_string(), n, &[('A', actions), ('B', n as usize)]);
+        mark(&[&String::from_iter((0..size).map(hand_in))], &Choices::default()).rows.remove(1).remarks
     };
-    let remark = |size| mark(&[&class(size)], &Choices::default()).rows.remove(1).remarks;
-    assert_eq!(remark(3), "The same solution of “Elect S3” as 0 and 2.");
-    assert_eq!(remark(30), "The same solution of “Elect S3” as 29 others.");
+    assert_eq!(remark(3, 3), "The same solution of “Elect S3” as 0 and 2.");
+    assert_eq!(remark(30, 4), "The same solution of “Elect S3” as 29 others.");
+    assert_eq!(remark(3, 2), "", "it is very short");
+    assert_eq!(remark(30, 3), "", "it is at par, and everybody has it");
+}
+
+#[test]
+fn the_names_from_one_browser_are_pointed_out_and_can_be_joined_in_pairs() {
+    let names = [("Ann L", 1, 'A'), ("Ann Lee", 1, 'B'), ("Carl", 1, 'A'), ("Ann L", 2, 'A')];
+    let text = names.map(|(name, browser, letter)| hand_in(name, browser, &[(letter, 1)])).join("\n");
+    let apart = mark(&[&text], &Choices::default());
+    assert_eq!(apart.rows[3].remarks, "The same browser also handed in as Ann L and Ann Lee.");
+    let alias = (apart.rows[0].key.clone(), apart.rows[0].browser_users[0].0.clone());
+    let mut choices = Choices { aliases: vec![alias], ..Choices::default() };
+    let joined = mark(&[&text], &choices);
+    assert_eq!(summarize(&joined).replace('?', ""), "Ann Lee=AB / Carl=A / Ann L=A");
+    assert_eq!(SavedList::read(&apart.to_csv()).unwrap().check_kept_by(&joined), Ok(()));
+    choices.separate(&joined, &joined.rows[0].key);
+    assert_eq!(choices, Choices::default());
+}
+
+#[test]
+fn a_hand_in_from_two_senders_stays_its_students_and_names_both() {
+    let code = hand_in("Ann", 1, &[('A', 1)]);
+    let table = format!("Id,Name,Code\n1,Ann Lee,{code}\n2,Bob Ray,{code}\n3,Cy Fox,sorry");
+    let marks = mark(&[&table], &Choices::default());
+    assert_eq!(marks.rows[0].remarks, "Several senders handed this in: 1, Ann Lee and 2, Bob Ray.");
+    assert_eq!(marks.describe_size(), "1 student. 1 more row has no hand-in.");
+    assert_eq!(marks.to_table()[1][6..9], ["line 2 · line 3", "1 · 2", "Ann Lee · Bob Ray"]);
+    assert_eq!(marks.to_table()[2][..4], ["3, Cy Fox", "0", "0", "0"]);
+}
+
+#[test]
+fn a_saved_list_may_only_gain_rows_and_marks() {
+    let ann = format!("From: ann@x\n\n{}\n", hand_in("Ann", 1, &[('A', 1)]));
+    let better = hand_in("Ann", 1, &[('A', 1), ('B', 1)]);
+    let namesake = hand_in("Ann", 2, &[('A', 1), ('B', 1)]);
+    let excuse = "From: bo@x\n\nSorry\n";
+    let bo = format!("From: bo@x\n\n{}", hand_in("Bo", 3, &[('A', 1)]));
+    let saved = mark(&[&ann, excuse], &Choices::default()).to_csv();
+    let check = |saved: &str, texts: &[&str]| {
+        SavedList::read(saved).unwrap().check_kept_by(&mark(texts, &Choices::default()))
+    };
+    assert_eq!(check(&saved, &[&bo, &namesake, &better]), Ok(()));
+    assert_eq!(check(&saved, &[&ann]), Err(Loss::Student("bo@x".into())));
+    assert_eq!(check(&saved, &[&namesake, excuse]), Err(Loss::Student("Ann".into())));
+    let lower = Loss::Mark { name: "Ann".into(), challenge: "Elect S3".into() };
+    assert_eq!(check(&saved, &[&hand_in("Ann", 1, &[('B', 1)]), excuse]), Err(lower));
+    let lines: Vec<&str> = saved.lines().collect();
+    for line in 0..lines.len() {
+        for column in 0..lines[line].split(',').count() {
+            let mut edited =
+                Vec::from_iter(lines.iter().map(|it| Vec::from_iter(it.split(',').map(String::from))));
+            edited[line][column] += " ill";
+            let edited = Vec::from_iter(edited.iter().map(|cells| cells.join(","))).join("\n");
+            assert!(
+                SavedList::read(&edited).is_none() || check(&edited, &[&ann, excuse]).is_err(),
+                "{edited}"
+            );
+        }
+    }
+    let without_checksums = "Name,Elect S3,Pass it on,Solved,Still missing,To check\nAnn,1,0,1,Pass it on,\n";
+    assert_eq!(check(without_checksums, &[&better]), Ok(()));
 }
 
 #[test]
@@ -236,7 +297,7 @@ fn two_mails_with_nameless_codes_never_become_one_student_unnoticed() {
     let marks = mark(&[mails], &Choices::default());
     assert_eq!(summarize(&marks), "Code 1=A / Code 2=B");
     assert_eq!(marks.rows[1].remarks, "Nobody can be given this: there is no name in line 7.");
-    assert_eq!(marks.describe_size().to_string(), "0 students, and 2 rows without a name.");
+    assert_eq!(marks.describe_size(), "0 students, and 2 rows without a name.");
     let marks = mark(&[&mails.replace('#', "My code: #")], &Choices::default());
     assert_eq!(marks.rows[0].remarks, "Counted as one student: line 3 and line 7.");
 }
@@ -263,9 +324,16 @@ fn a_homework_is_read_from_any_link_or_from_the_hand_ins() {
 #[test]
 fn the_pasted_columns_follow_the_marks() {
     let text = "Name,Login,Room,Phone,Code\nAnn,UNI\\ann,-,+34 1,#A\nann,UNI\\ann,-,2-3,#B\nBo,b\\_o,-1,,";
-    let expected = "\u{feff}Name,Elect S3,Pass it on,Solved,Still missing,To check,Login,Room,Phone\r\n\
-        Ann,1,1,2,,,UNI\\ann,-,'+34 1 · 2-3\r\nBo,0,0,0,Elect S3 · Pass it on,,b_o,-1,\r\n";
-    assert_eq!(mark(&[text], &choose(&["Name"], &[])).to_csv(), expected);
+    let csv = mark(&[text], &choose(&["Name"], &[])).to_csv();
+    let expected = [
+        "\u{feff}Name,Elect S3,Pass it on,Solved,Still missing,To check,From,Login,Room,Phone",
+        "Ann,1,1,2,,,line 2 · line 3,UNI\\ann,-,'+34 1 · 2-3",
+        "Bo,0,0,0,Elect S3 · Pass it on,,line 4,b_o,-1,",
+    ];
+    assert_eq!(
+        Vec::from_iter(csv.split_terminator("\r\n").map(|row| row.rsplit_once(',').unwrap().0)),
+        expected
+    );
 }
 
 #[test]

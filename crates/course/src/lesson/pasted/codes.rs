@@ -2,6 +2,9 @@
 
 use std::ops::Range;
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+
 use crate::lesson::code::{Code, MAX_CODE_BYTES};
 
 /// Minimum number of characters after the dot in a code.
@@ -17,36 +20,30 @@ const LINK_MARK: &str = "#verify=";
 type Word<'a> = (usize, &'a str);
 
 /// Returns each code, which may be damaged, with the bytes of the text that it covers.
-pub(super) fn find(text: &str) -> Vec<(Range<usize>, String)> {
-    let words = split_words(text);
-    let mut found = Vec::new();
-    let mut rest = &words[..];
+pub(super) fn find(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
+    let mut words = split_words(text);
     let mut done = 0;
-    while let Some(&(start, word)) = rest.first() {
-        let code = join_pieces(rest).or_else(|| is_damaged_code(word).then(|| (word.to_owned(), 1)));
-        let Some((code, pieces)) = code else {
-            rest = &rest[1..];
-            continue;
-        };
-        let (last_start, last) = rest[pieces - 1];
-        let span = done + find_start_of_link(&text[done..start])..last_start + last.len();
-        done = span.end;
-        found.push((span, code));
-        rest = &rest[pieces..];
-    }
-    found
+    std::iter::from_fn(move || {
+        loop {
+            let first @ (start, word) = words.next()?;
+            let code =
+                join_pieces(word, words.clone()).or_else(|| is_damaged_code(word).then(|| (word.into(), 1)));
+            let Some((code, pieces)) = code else { continue };
+            let (last_start, last) = words.by_ref().take(pieces - 1).last().unwrap_or(first);
+            let span = done + find_start_of_link(&text[done..start])..last_start + last.len();
+            done = span.end;
+            return Some((span, code));
+        }
+    })
 }
 
-fn split_words(text: &str) -> Vec<Word<'_>> {
+fn split_words(text: &str) -> impl Iterator<Item = Word<'_>> + Clone {
     let is_separator = |c: char| c.is_whitespace() || ",;:|=&\"<>()[]，；：（）".contains(c);
-    let mut words = Vec::new();
-    let mut start = 0;
-    for piece in text.split_inclusive(is_separator) {
-        let word = piece.trim_end_matches(is_separator);
-        words.extend((!word.is_empty()).then_some((start, word)));
-        start += piece.len();
-    }
-    words
+    let pieces = text.split_inclusive(is_separator).scan(0, move |end, piece| {
+        *end += piece.len();
+        Some((*end - piece.len(), piece.trim_end_matches(is_separator)))
+    });
+    pieces.filter(|(_, word)| !word.is_empty())
 }
 
 /// Returns where the link begins that `before` ends with, or else its length. A link's address is no student's name.
@@ -55,14 +52,14 @@ fn find_start_of_link(before: &str) -> usize {
     address.trim_end_matches(|c: char| !c.is_whitespace() && !",;|\"<(".contains(c)).len()
 }
 
-/// Returns the code that `words` begin with, and how many words it spans. Words are joined until the checksum fits.
-fn join_pieces(words: &[Word]) -> Option<(String, usize)> {
-    let first = words[0].1.trim_matches(|c| !is_base64_char(c));
+/// Returns the code that begins with the word `first`, and how many words it spans. Words are joined until the checksum fits.
+fn join_pieces<'a>(first: &'a str, rest: impl Iterator<Item = Word<'a>>) -> Option<(String, usize)> {
+    let first = first.trim_matches(|c| !is_base64_char(c));
     let first = first.strip_prefix('_').map_or(first, |italic| italic.strip_suffix('_').unwrap_or(italic));
     if !first.contains(".A") {
         return None;
     }
-    let rest = words[1..].iter().map(|(_, word)| word.trim_end_matches(|c| !is_base64_char(c)));
+    let rest = rest.map(|(_, word)| word.trim_end_matches(|c| !is_base64_char(c)));
     let pieces = std::iter::once(first).chain(rest.take_while(|word| word.chars().all(is_base64_char)));
     let mut code = String::new();
     for (piece, count) in pieces.zip(1..=MAX_PIECES) {
@@ -70,13 +67,23 @@ fn join_pieces(words: &[Word]) -> Option<(String, usize)> {
         if code.len() > MAX_CODE_BYTES {
             break;
         }
-        if is_code(&code) && Code::read_bare(&code).is_ok() {
+        if may_be_whole(&code) && is_code(&code) && Code::read_bare(&code).is_ok() {
             return Some((code, count));
         }
     }
     // A sentence may follow a full stop without a space.
     let is_prose = first.split_once(".A").is_some_and(|(_, rest)| rest.chars().all(char::is_lowercase));
     (is_code(first) && !is_prose).then(|| (first.to_owned(), 1))
+}
+
+/// Returns whether a code's bytes end as every recording does: with a slash and a number. That is much quicker than its checksum.
+fn may_be_whole(code: &str) -> bool {
+    let Some((_, letters)) = code.split_once('.') else { return false };
+    // Four letters are three bytes, and the number has at most ten digits.
+    let tail = letters.get(letters.len().saturating_sub(16) / 4 * 4..).unwrap_or_default();
+    let bytes = URL_SAFE_NO_PAD.decode(tail).unwrap_or_default();
+    let digits = bytes.iter().rev().take_while(|byte| byte.is_ascii_digit()).count();
+    digits > 0 && bytes[..bytes.len() - digits].ends_with(b"/")
 }
 
 /// Returns whether a word looks like a code: a challenge name, a dot and base64 data.

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::codes;
-use super::hand_ins::Found;
+use super::hand_ins::{self, MAX_DAMAGED};
 use crate::lesson::code::Code;
 use crate::lesson::hand_in::{HandIn, Unreadable};
 
@@ -17,6 +17,7 @@ pub(super) enum Item {
     Nameless(String),
 }
 
+#[derive(Default)]
 pub(super) struct Outline {
     /// The text without its codes. The lines onto which a code was wrapped have become one.
     pub text: String,
@@ -26,33 +27,45 @@ pub(super) struct Outline {
     pub item_lines: Vec<usize>,
     /// Where each line of the original text begins in `text`, from the second line on.
     line_starts: Vec<usize>,
+    /// The numbers of nameless codes that can and can't be read.
+    intact: usize,
+    damaged: usize,
 }
 
 impl Outline {
-    /// Takes the codes out of a [cleaned](clean) text, in which these hand-ins were found.
-    pub fn new(text: &str, hand_ins: Vec<Found>) -> Outline {
-        let mut outline = Outline {
-            text: String::new(),
-            items: Vec::new(),
-            item_lines: Vec::new(),
-            line_starts: Vec::new(),
-        };
+    /// Takes the codes out of a text. `is_code` decides about each word that looks like a damaged result code.
+    pub fn read(text: &str, is_code: &dyn Fn(&str) -> bool) -> Outline {
+        let text = &clean(text);
+        let mut outline = Outline::default();
         let mut done = 0;
-        for (span, hand_in) in hand_ins {
-            outline.add_part(&text[done..span.start]);
+        for (span, hand_in) in hand_ins::find(text) {
+            outline.add_part(&text[done..span.start], is_code);
             outline.add_item(Item::HandIn(hand_in), &text[span.clone()]);
             done = span.end;
         }
-        outline.add_part(&text[done..]);
+        outline.add_part(&text[done..], is_code);
         outline
     }
 
     /// Adds a part of the text that has no hand-in.
-    fn add_part(&mut self, text: &str) {
+    fn add_part(&mut self, text: &str, is_code: &dyn Fn(&str) -> bool) {
         let mut done = 0;
         for (Range { start, end }, code) in codes::find(text) {
+            let item = if Code::read_bare(&code).is_ok() {
+                self.intact += 1;
+                Item::Nameless(code)
+            } else if self.damaged <= MAX_DAMAGED && is_code(&code) {
+                self.damaged += 1;
+                if self.damaged > MAX_DAMAGED {
+                    Item::HandIn(Err(Unreadable::TooMany))
+                } else {
+                    Item::Nameless(code)
+                }
+            } else {
+                continue;
+            };
             self.add_words(&text[done..start]);
-            self.add_item(Item::Nameless(code), &text[start..end]);
+            self.add_item(item, &text[start..end]);
             done = end;
         }
         self.add_words(&text[done..]);
@@ -76,22 +89,19 @@ impl Outline {
         self.line_starts.partition_point(|start| *start <= offset) + 1
     }
 
-    /// Forgets the nameless codes that can't be read. The items then no longer match `text`.
-    pub fn forget_damaged_codes(&mut self) {
-        let is_kept = |item: &Item| !matches!(item, Item::Nameless(code) if Code::read_bare(code).is_err());
-        let items = std::mem::take(&mut self.items).into_iter().zip(std::mem::take(&mut self.item_lines));
-        (self.items, self.item_lines) = items.filter(|(item, _)| is_kept(item)).unzip();
+    /// Removes the items, and returns each with its line.
+    pub fn take_items(&mut self) -> Vec<(Item, usize)> {
+        std::mem::take(&mut self.items).into_iter().zip(std::mem::take(&mut self.item_lines)).collect()
     }
 
-    /// Returns whether the text around the codes is needed. It isn't if there are hand-ins, and anything else only looks like
-    /// a damaged code.
+    pub fn has_intact_nameless_code(&self) -> bool {
+        self.intact > 0
+    }
+
+    /// Returns whether the text around the codes says whose they are. It doesn't if there are hand-ins, and all nameless codes
+    /// are damaged.
     pub fn needs_names(&self) -> bool {
-        let nameless = self.items.iter().filter_map(|item| match item {
-            Item::Nameless(code) => Some(code),
-            Item::HandIn(_) => None,
-        });
-        let has_hand_in = nameless.clone().count() < self.items.len();
-        nameless.into_iter().any(|code| !has_hand_in || Code::read_bare(code).is_ok())
+        self.intact > 0 || self.damaged == self.items.len()
     }
 }
 
@@ -101,6 +111,20 @@ pub(super) fn clean(text: &str) -> String {
     let visible = text.replace(['\0', '\u{200b}', '\u{ad}', '\u{feff}', CODE], "");
     let unescaped = visible.replace("%20", " ").replace("\\_", "_").replace("\\-", "-");
     unescaped.replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
+}
+
+/// Returns the text of XML or HTML, with a line for each paragraph. Word may put a tag anywhere within a word.
+pub(super) fn strip_tags(markup: &str) -> String {
+    let mut pieces = markup.split('<');
+    let mut text = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let (tag, rest) = piece.split_once('>').unwrap_or(("", piece));
+        if ["/w:p", "w:br/", "/text:p", "text:line-break/", "/p"].contains(&tag) {
+            text.push('\n');
+        }
+        text += rest;
+    }
+    text
 }
 
 pub(super) fn count_codes(text: &str) -> usize {

@@ -11,12 +11,14 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use super::Flaw;
-use super::outline::{CODE, Outline, count_codes, has_text, strip_codes};
+use super::outline::{CODE, Outline, count_codes, has_text, strip_codes, strip_tags};
 
 /// If several fit equally well, the first one counts.
 const SEPARATORS: [u8; 4] = *b"\t;|,";
 /// Each student has a cell for each column, so this limit keeps the memory linear.
 const MAX_COLUMNS: usize = 500;
+/// The maximum number of lines and cells in a text, each of which takes memory even if it is empty.
+const MAX_CELLS: usize = 500_000;
 
 pub(super) struct Table {
     /// The columns that have text and aren't for codes.
@@ -24,6 +26,10 @@ pub(super) struct Table {
     pub rows: Vec<Row>,
     /// The records with text that are no student's row, each with the number of its line.
     pub skipped: Vec<(usize, String)>,
+    /// `None` if it has no heading.
+    pub heading_line: Option<usize>,
+    /// Whether its separators may be the commas of sentences: a space follows one, and the rows are uneven or lack a heading.
+    pub is_prose: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,6 +62,9 @@ struct Record {
 /// If the table is broken. Holds the number of the line.
 pub(super) fn read(outline: &Outline) -> Result<Option<Table>, (usize, Flaw)> {
     let text = &outline.text;
+    if text.bytes().filter(|byte| *byte == b'\n' || SEPARATORS.contains(byte)).count() > MAX_CELLS {
+        return Err((1, Flaw::TooLong(MAX_CELLS)));
+    }
     let rated = SEPARATORS.iter().filter_map(|separator| Some((rate(text, *separator)?, *separator)));
     let Some((_, separator)) = rated.min_by_key(|(rating, _)| Reverse(*rating)) else { return Ok(None) };
     let records = parse(text, separator, true);
@@ -88,8 +97,43 @@ pub(super) fn read(outline: &Outline) -> Result<Option<Table>, (usize, Flaw)> {
         cells: columns.iter().map(|column| strip_codes(record.get(column.number - 1))).collect(),
         code_count: record.cells.iter().map(|cell| count_codes(cell)).sum(),
     };
+    let heading_line = shape.heading.map(|(_, heading)| outline.find_line(heading.span.start));
+    let is_spaced =
+        b",;".contains(&separator) && records[shape.first].cells.iter().skip(1).any(|it| it.starts_with(' '));
+    let is_even = shape.heading.is_some_and(|(at, _)| {
+        records[at..].iter().all(|it| it.count_used_cells() == 0 || it.cells.len() == shape.width)
+    });
     let rows = rows.iter().map(read_row).collect();
-    Ok(Some(Table { columns, rows, skipped }))
+    Ok(Some(Table { columns, rows, skipped, heading_line, is_prose: is_spaced && !is_even }))
+}
+
+/// Reads each line as a row of one cell, for a table that is broken or has only one column. A first line without a code is
+/// the heading.
+pub(super) fn read_lines(outline: &Outline) -> Table {
+    let mut rows = Vec::new();
+    let mut offset = 0;
+    for text in outline.text.split_inclusive('\n') {
+        let code_count = count_codes(text);
+        if code_count > 0 || has_text(text) {
+            rows.push(Row { line: outline.find_line(offset), cells: vec![strip_codes(text)], code_count });
+        }
+        offset += text.len();
+    }
+    let heading_line = rows.first().is_some_and(|row| row.code_count == 0).then(|| rows.remove(0).line);
+    let columns = vec![Title { number: 1, text: String::new(), example: String::new() }];
+    Table { columns, rows, skipped: Vec::new(), heading_line, is_prose: false }
+}
+
+impl Table {
+    pub fn count_rows_with_codes(&self) -> usize {
+        self.rows.iter().filter(|row| row.code_count > 0).count()
+    }
+
+    /// Makes skipped lines of the rows that have no code, if the text may be no table at all.
+    pub fn skip_rows_without_codes(&mut self) {
+        let rows = self.rows.extract_if(.., |row| row.code_count == 0);
+        self.skipped.extend(rows.map(|row| (row.line, row.cells.concat())));
+    }
 }
 
 /// Says how well a separator fits: whether all rows with codes are as wide as a heading, and how many lines have a cell for
@@ -119,10 +163,17 @@ fn parse(text: &str, separator: u8, has_quotes: bool) -> Vec<Record> {
         let end = usize::try_from(reader.position().byte()).unwrap_or(text.len());
         let source = text[start..end].trim_start_matches('\n');
         let span = end - source.len()..end - source.len() + source.trim_end_matches('\n').len();
-        records.push(Record { span, cells: record.iter().map(String::from).collect() });
+        records.push(Record { span, cells: record.iter().map(read_cell).collect() });
         start = end;
     }
     records
+}
+
+/// Returns a cell's text. Moodle exports what a student has typed as HTML.
+fn read_cell(cell: &str) -> String {
+    let is_html = cell.starts_with('<') && cell.ends_with('>') && cell.contains("</");
+    let text = if is_html { strip_tags(cell) } else { cell.into() };
+    if count_codes(&text) == count_codes(cell) { text } else { cell.into() }
 }
 
 impl Record {
@@ -140,6 +191,11 @@ impl Record {
 
     fn has_cell_for_codes(&self) -> bool {
         self.cells.iter().any(|cell| is_only_codes(cell)) && self.cells.iter().any(|cell| is_only_text(cell))
+    }
+
+    /// Returns whether both records have a mail address in the same column, which no title has.
+    fn has_address_like(&self, other: &Record) -> bool {
+        self.cells.iter().zip(&other.cells).any(|(own, other)| is_address(own) && is_address(other))
     }
 
     fn count_texts(&self) -> usize {
@@ -161,6 +217,13 @@ impl Record {
         source.contains('\n')
             && (!is_well_quoted(source, separator) || source.lines().filter(is_whole_row).count() > 1)
     }
+}
+
+/// Returns whether a cell is a mail address, and doesn't merely mention one, as a form's question may.
+pub(super) fn is_address(cell: &str) -> bool {
+    let Some((user, host)) = cell.trim().split_once('@') else { return false };
+    let is_one_word = !cell.trim().contains(char::is_whitespace);
+    is_one_word && user.ends_with(char::is_alphanumeric) && host.starts_with(char::is_alphanumeric)
 }
 
 fn is_only_codes(cell: &str) -> bool {
@@ -189,7 +252,10 @@ fn is_well_quoted(record: &str, separator: char) -> bool {
 struct Shape<'a> {
     /// That row's position among the records.
     first: usize,
-    /// The column of that row's first code.
+    first_row: &'a Record,
+    /// The position of the last row of titles that Qualtrics adds below the heading; `None` if it has added none.
+    last_titles: Option<usize>,
+    /// The column of the first code.
     code_column: usize,
     /// The heading, with its position among the records.
     heading: Option<(usize, &'a Record)>,
@@ -213,14 +279,17 @@ impl<'a> Shape<'a> {
             let follows_empty_line = position > 0 && record.span.start > records[position - 1].span.end + 1;
             gaps += usize::from(follows_empty_line || record.count_texts() == 0);
             let rating = Some((record.cells.len() == row_width, record.count_texts(), gaps));
-            let is_student = record.cells.get(code_column).is_some_and(|cell| !has_text(cell));
+            let is_student = record.cells.get(code_column).is_some_and(|cell| !has_text(cell))
+                || record.has_address_like(&records[first]);
             if record.count_texts() > 1 && !is_student && rating > best {
                 best = rating;
                 heading = Some((position, record));
             }
         }
         let width = heading.map_or(row_width, |(_, heading)| heading.cells.len());
-        Some(Shape { first, code_column, heading, width })
+        let last_titles =
+            records[..first].iter().rposition(|record| record.get(0).starts_with("{\"ImportId\""));
+        Some(Shape { first, first_row: &records[first], last_titles, code_column, heading, width })
     }
 
     /// Returns whether a record is a student's, and not a title, a heading or a remark below the table.
@@ -228,14 +297,26 @@ impl<'a> Shape<'a> {
         if record.has_code() {
             return true;
         }
+        let is_below_heading = self.heading.is_none_or(|(above, _)| position > above);
+        if is_below_heading && record.cells.len() <= self.width && record.has_address_like(self.first_row) {
+            return true;
+        }
         if record.cells.len() < 2 || record.count_texts() == 0 {
             return false;
         }
         match self.heading {
             Some((_, heading)) if position > self.first => record.cells != heading.cells,
-            Some((above, _)) => position > above && !has_text(record.get(self.code_column)),
+            Some(_) => is_below_heading && !self.has_further_titles(position, record),
             None => position > self.first && record.cells.len() == self.width,
         }
+    }
+
+    /// Returns whether a record between the heading and the first code continues the heading. SurveyMonkey leaves the first
+    /// cell of such a record empty.
+    fn has_further_titles(&self, position: usize, record: &Record) -> bool {
+        let lacks_first_cell = !has_text(record.get(0)) && has_text(self.first_row.get(0));
+        has_text(record.get(self.code_column))
+            && (lacks_first_cell || record.cells.len() != self.width || Some(position) <= self.last_titles)
     }
 
     /// Returns whether a row's cells are in their columns. A row may lack its last cells, or have further codes after them.

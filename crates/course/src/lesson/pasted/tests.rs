@@ -4,17 +4,17 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
 use super::*;
-use crate::lesson::code::Code;
+use crate::lesson::hand_in::HandIn;
 
-const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoyOTEyNi8x";
+pub(super) const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoyOTEyNi8x";
 
-fn hand_in(identity: &str) -> String {
+pub(super) fn hand_in(identity: &str) -> String {
     let challenges = vec![("elect-s3".into(), Some(CODE.into())), ("hand-over".into(), None)];
     HandIn { sender: Sender { identity: identity.into(), browser_mark: 7 }, challenges }.print()
 }
 
 fn read(text: &str) -> Result<Class, Refusal> {
-    Class::read([&Source::pasted(text.replace('#', CODE).replace('§', "#"))])
+    Class::read([&Source::from_text("", &text.replace('#', CODE).replace('§', "#")).unwrap()])
 }
 
 /// Describes each entry of a text in which `#` stands for a result code: its author, and a sign for each submission. That
@@ -31,14 +31,14 @@ fn report(text: &str) -> Vec<String> {
             Author::Sender(sender) => format!("<{}>", sender.identity),
             Author::Row { cells, .. } => format!("[{}]", cells.join("/")),
             Author::Line { text, .. } => text.clone(),
-            Author::Unknown => "?".into(),
+            Author::Unknown | Author::Absent(_) => "?".into(),
         };
         author + &String::from_iter(class.submissions[entry.submissions.clone()].iter().map(sign))
     };
     class.entries.iter().map(describe).collect()
 }
 
-fn wrap(text: &str, width: usize, gap: &str) -> String {
+pub(super) fn wrap(text: &str, width: usize, gap: &str) -> String {
     text.as_bytes().chunks(width).map(|line| str::from_utf8(line).unwrap()).collect::<Vec<_>>().join(gap)
 }
 
@@ -111,7 +111,6 @@ fn the_text_around_a_hand_in_plays_no_part() {
         "R&D *;",
         "done.Alternatively *",
         "*\n> *",
-        "Name,Code\nBo,\nCy,*",
         "Message-ID: <a-b.AB12@x.org>\nhttps://x.org/a-b.AbC9 *",
     ];
     for form in forms {
@@ -119,7 +118,7 @@ fn the_text_around_a_hand_in_plays_no_part() {
     }
     assert_eq!(report(&(hand_in("Ann").to_uppercase() + &hand_in("Bo"))), ["<Ann>+", "<Bo>+"]);
     let latin =
-        Source { name: "a".into(), text: format!("Ren\u{fffd},{}", hand_in("René")), is_damaged: true };
+        Source::from_file("a", &[b"Ren\xe9,", hand_in("René").as_bytes()].concat(), decode_utf8).unwrap();
     assert_eq!(Class::read([&latin]).unwrap().submissions.len(), 1);
 }
 
@@ -130,16 +129,14 @@ fn a_mail_may_have_its_text_and_its_attachments_in_base64() {
         format!("--b\r\nContent-Transfer-Encoding: BASE64\r\nContent-Type: text/plain\r\n\r\n{body}\r\n")
     };
     let mail = format!(
-        "From: Cy\r\n\r\n{}{}--b--",
+        "From: Cy\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n{}{}--b--",
         part(&format!("¡Hola! {}", hand_in("Ann"))),
         part(&hand_in("Bo"))
     );
     assert_eq!(report(&mail), ["<Ann>+", "<Bo>+"]);
-    assert_eq!(Source::pasted(mail).condense().text, format!("{}\n{}", hand_in("Ann"), hand_in("Bo")));
     assert_eq!(report(&(part("\u{1}PNG a-b.AB12") + &part(&hand_in("Bo")))), ["<Bo>+"]);
     assert_eq!(report(&format!("Content-Transfer-Encoding: base64\n\n{}", hand_in("Bo"))), ["<Bo>+"]);
-    let cut = Source::pasted(part(&hand_in("Bo")[..70]));
-    assert_eq!(report(&cut.condense().text), ["<Bo>!"]);
+    assert_eq!(report(&part(&hand_in("Bo")[..70])), ["<Bo>!"]);
 }
 
 #[test]
@@ -218,7 +215,7 @@ fn a_table_is_read_with_any_separator_and_whatever_is_above_its_heading() {
             let text = format!("{top}{table}").replace(',', separator);
             let ann = format!("[Lee{separator} Ann/a@x]++");
             assert_eq!(report(&text), ["[Di/d@x]-", &ann, "[Bo/b@x]+", "[Cy/c@x]++", "[Ed/e@x]-"], "{text}");
-            let titles = read(&text).unwrap().tables.remove(0);
+            let titles = read(&text).unwrap().tables.remove(0).titles;
             assert_eq!(Vec::from_iter(titles.iter().map(|title| &*title.text)), ["Name", "Mail"], "{text}");
         }
     }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::marks::{Choices, Judgement, Marks, Roster, choose_columns};
-use crate::lesson::pasted::{Class, Source};
+use crate::lesson::pasted::{Class, Rejection, Source, decode_utf8};
 use crate::model::course::{Course, Results};
 use crate::model::layout::LibraryTab;
 use crate::model::lesson::{LoadState, MarksAction};
@@ -13,10 +13,14 @@ use crate::shell::course::loading::fetch;
 use crate::shell::course::{opening, student_solution};
 use crate::shell::model::Model;
 use crate::stored::bookmark::Bookmark;
+use crate::stored::marks::StoredMarks;
+use crate::words::language::phrase;
 
 /// Each batch takes some time for the whole class, so a limit on the batches keeps the time linear.
 const MAX_BATCHES: usize = 100;
 const MIN_CODES_PER_BATCH: usize = 10;
+/// The maximum size of the stored list. Safari gives a tab half of other browsers' five million characters.
+const MAX_STORED_BYTES: usize = 2 << 20;
 const MARKS_FILE_NAME: &str = "raftarium marks.csv";
 
 /// Opens the table, in place of any open lesson. With `None`, it keeps the text that was pasted before.
@@ -27,22 +31,42 @@ pub fn show(model: &mut Model, text: Option<String>) {
         opening::leave(model);
     }
     model.place.screen.open_library(LibraryTab::Teaching);
-    if text.is_none() && model.visitor.course.results.is_none() {
-        let course = Rc::make_mut(&mut model.visitor.course);
-        course.results = course.closed_results.take();
-        load_editions(model);
+    if model.visitor.course.results.is_none() {
+        let closed = Rc::make_mut(&mut model.visitor.course).closed_results.take();
+        read(model, closed.as_deref().cloned().unwrap_or_default());
     }
-    if text.is_some() || model.visitor.course.results.is_none() {
-        edit(model, &|results| results.text = text.as_deref().unwrap_or_default().into());
+    if let Some(text) = text {
+        edit(model, &|results| results.text = text.as_str().into());
     }
+}
+
+/// Opens the table, and adds a link's code. Beside other text, the code counts as a file, so that it joins no mail or table.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_link(model: &mut Model, code: Option<String>) {
+    show(model, None);
+    let Some((code, results)) = code.zip(model.visitor.course.results.clone()) else { return };
+    if results.text.trim().is_empty() {
+        show(model, Some(code));
+    } else if !results.text.contains(&code) {
+        add_text(model, phrase!("codes.files.link").text(), &code);
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn add_text(model: &mut Model, name: &str, text: &str) {
+    add_files(model, vec![Source::from_text(name, text).map_err(|why| describe_rejection(name, why))]);
+}
+
+fn describe_rejection(name: &str, why: Rejection) -> String {
+    phrase!("codes.file.unread", name = name, why = why.describe()).to_string()
 }
 
 /// Opens the table with further files. One that is there already isn't added again.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn add_files(model: &mut Model, files: Vec<Result<Source, String>>) {
+fn add_files(model: &mut Model, files: Vec<Result<Source, String>>) {
     show(model, None);
     let unread: Vec<String> = files.iter().filter_map(|file| file.as_ref().err().cloned()).collect();
-    let added: Vec<Rc<Source>> = files.into_iter().flatten().map(|file| Rc::new(file.condense())).collect();
+    let added: Vec<Rc<Source>> = files.into_iter().flatten().map(Rc::new).collect();
     edit(model, &|results| {
         results.unread_files.clone_from(&unread);
         for file in &added {
@@ -53,26 +77,66 @@ pub(crate) fn add_files(model: &mut Model, files: Vec<Result<Source, String>>) {
     });
 }
 
+/// Returns the JSON that a tab stores of the table; empty if it is too large. A long pasted text becomes a file, of which only
+/// the codes are kept.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn add_to_bookmark(results: &Results, bookmark: &mut Bookmark) {
-    let files = results.files.iter().map(|file| (file.name.clone(), file.text.clone(), file.is_damaged));
-    bookmark.result_codes = Some(results.text.to_string());
-    bookmark.result_files = files.collect();
-    bookmark.marked_homework.clone_from(&results.homework);
-    bookmark.student_columns = Some(results.choices.columns.clone()).filter(|ids| !ids.is_empty());
-    bookmark.joined_students.clone_from(&results.choices.joined);
+pub(crate) fn store(results: &Results, is_open: bool) -> String {
+    let Results { text, files, homework, choices, .. } = results.clone();
+    let Choices { columns, joined, aliases } = choices;
+    let mut stored = StoredMarks { is_open, text, files, homework, columns, joined, aliases };
+    let print = |stored: &StoredMarks| {
+        // The visit holds this JSON as a string, with a backslash before each of these signs.
+        let fits = |json: &String| json.len() + json.matches(['"', '\\']).count() <= MAX_STORED_BYTES;
+        serde_json::to_string(stored).ok().filter(fits)
+    };
+    if let Some(json) = print(&stored) {
+        return json;
+    }
+    let text = std::mem::take(&mut stored.text);
+    if !text.trim().is_empty() {
+        let Ok(pasted) = Source::from_text(phrase!("codes.files.pasted").text(), &text) else {
+            return String::new();
+        };
+        stored.files.insert(0, Rc::new(pasted));
+    }
+    print(&stored).unwrap_or_default()
 }
 
-/// Fills the table as it was before a reload.
+/// Brings back what [`store`] has returned. `may_open` says that the tab shows the same place as then.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn restore(model: &mut Model, text: &str, bookmark: &Bookmark) {
-    let files = bookmark.result_files.iter().cloned();
+pub(crate) fn restore(model: &mut Model, json: &str, may_open: bool) {
+    let Ok(StoredMarks { is_open, text, files, homework, columns, joined, aliases }) =
+        serde_json::from_str(json)
+    else {
+        return;
+    };
+    let results = Results {
+        text,
+        files,
+        homework,
+        choices: Choices { columns, joined, aliases },
+        ..Results::default()
+    };
+    match is_open && may_open {
+        true => read(model, results),
+        false => Rc::make_mut(&mut model.visitor.course).closed_results = Some(Rc::new(results)),
+    }
+}
+
+/// Fills the table from the bookmark of an earlier release.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn restore_from_bookmark(model: &mut Model, text: &str, bookmark: &Bookmark) {
+    let mut files = Vec::new();
+    for (name, text, is_damaged) in &bookmark.result_files {
+        let decode = if *is_damaged { |bytes: &[u8]| (decode_utf8(bytes).0, true) } else { decode_utf8 };
+        files.extend(Source::from_file(name, text.as_bytes(), decode).map(Rc::new));
+    }
     let columns = bookmark.student_columns.clone().unwrap_or_default();
     let results = Results {
         text: text.into(),
-        files: files.map(|(name, text, is_damaged)| Rc::new(Source { name, text, is_damaged })).collect(),
+        files,
         homework: bookmark.marked_homework.clone(),
-        choices: Choices { columns, joined: bookmark.joined_students.clone() },
+        choices: Choices { columns, joined: bookmark.joined_students.clone(), aliases: Vec::new() },
         ..Results::default()
     };
     read(model, results);
@@ -87,11 +151,18 @@ fn edit(model: &mut Model, change: &dyn Fn(&mut Results)) {
 }
 
 /// Fills the table with the codes of a text and files. They have yet to be judged.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn read(model: &mut Model, earlier: Results) {
+    let is_too_large = store(&earlier, true).is_empty();
     let Results { text, files, unread_files, homework, mut choices, class: earlier_class, .. } = earlier;
-    let pasted = (!text.trim().is_empty()).then(|| Source::pasted(text.to_string()));
-    let outcome = Class::read(pasted.iter().chain(files.iter().map(|file| &**file)));
-    let refusal = outcome.as_ref().err().map(|refusal| refusal.describe().to_string());
+    let pasted = (!text.trim().is_empty()).then(|| Source::from_text("", &text)).transpose();
+    let outcome = pasted
+        .map_err(|why| describe_rejection(phrase!("codes.files.pasted").text(), why))
+        .and_then(|pasted| {
+            let sources = pasted.iter().chain(files.iter().map(|file| &**file));
+            Class::read(sources).map_err(|refusal| refusal.describe().to_string())
+        });
+    let refusal = outcome.as_ref().err().cloned();
     let class = outcome.unwrap_or_default();
     // What the teacher has decided about one class says nothing about the next.
     if !class.has_tables_of(&earlier_class) {
@@ -108,6 +179,7 @@ fn read(model: &mut Model, earlier: Results) {
         class: Rc::new(class),
         refusal,
         roster: Rc::new(roster),
+        is_too_large,
         ..Results::default()
     }));
     opening::request_index(model);
@@ -136,8 +208,12 @@ pub(crate) fn judge_next(course: &mut Rc<Course>) {
     let batch = class.submissions.len().div_ceil(MAX_BATCHES).max(MIN_CODES_PER_BATCH);
     for original in class.list_originals().into_iter().skip(judgements.len()).take(batch) {
         let known = judgements.get(original).cloned();
-        judgements
-            .push(known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, &class.submissions[original]))));
+        let submission = &class.submissions[original];
+        let ends_batch = known.is_none() && submission.is_slow();
+        judgements.push(known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, submission))));
+        if ends_batch {
+            break;
+        }
     }
     *marks = None;
     if judgements.len() == class.submissions.len() && !judgements.is_empty() && !roster.needs_choice {
@@ -169,6 +245,14 @@ pub fn update(model: &mut Model, action: MarksAction) {
             match joined.iter().position(|known| *known == key) {
                 Some(position) => _ = joined.remove(position),
                 None => joined.push(key.clone()),
+            }
+        }),
+        MarksAction::AddAlias { alias, name } => {
+            choose(model, &|results| results.choices.aliases.push((alias.clone(), name.clone())));
+        }
+        MarksAction::RemoveAliases(key) => choose(model, &|results| {
+            if let Some(Ok(marks)) = &results.marks {
+                results.choices.separate(marks, &key);
             }
         }),
         MarksAction::OpenSolution(position) => {

@@ -3,6 +3,7 @@
 mod demos_and_rounds;
 mod homework_and_marks;
 mod lecture_and_backup;
+mod marks;
 mod named_runs;
 mod old_meanings;
 mod tabs;

@@ -42,7 +42,7 @@ pub(super) fn write(page: &Page) -> Bookmark {
     if let Some(pending) = &here.pending {
         return Bookmark { id: here.id, came_from: here.came_from, ..(**pending).clone() };
     }
-    let mut bookmark = Bookmark {
+    let bookmark = Bookmark {
         id: here.id,
         came_from: here.came_from,
         kind: describe(page.activity),
@@ -59,7 +59,6 @@ pub(super) fn write(page: &Page) -> Bookmark {
         shows_result_codes: page.screen.library_tab() == Some(LibraryTab::Teaching),
         ..Bookmark::default()
     };
-    page.visitor.course.results.iter().for_each(|open| results::add_to_bookmark(open, &mut bookmark));
     match page.with_run() {
         Some(page) => add_run(bookmark, &page),
         None => bookmark,
@@ -202,7 +201,7 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
         model.visit.here.pending = Some(bookmark.clone());
     }
     if let Some(text) = &bookmark.result_codes {
-        results::restore(model, text, bookmark);
+        results::restore_from_bookmark(model, text, bookmark);
     }
     if bookmark.shows_result_codes && model.visitor.course.results.is_some() && !is_lesson {
         results::show(model, None);

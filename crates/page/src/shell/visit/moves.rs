@@ -18,7 +18,7 @@ use crate::shell::course::loading;
 use crate::shell::model::Model;
 use crate::shell::saving;
 use crate::shell::visit::{bookmark, named_run};
-use crate::stored::bookmark::{Bookmark, Kind};
+use crate::stored::bookmark::Kind;
 use crate::time::notes;
 use crate::words::language::phrase;
 
@@ -195,8 +195,7 @@ fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Pl
 fn take_snapshot(model: &mut Model) -> Snapshot {
     model.with_run(attempt::keep_open);
     end_moment(model);
-    // The result codes go along with the visitor.
-    let mut bookmark = Bookmark { result_codes: None, ..bookmark::write(&model.page()) };
+    let mut bookmark = bookmark::write(&model.page());
     if let Some(text) = named_run::take_text(&mut bookmark) {
         let seen = model.activity().run().and_then(|run| run.seen);
         saving::save_closed_run(model, ClosedRun { name: bookmark.run_name.clone(), text, seen });

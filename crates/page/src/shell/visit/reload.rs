@@ -11,6 +11,7 @@ use crate::model::visit::Snapshot;
 use crate::recording::link::locks::Locks;
 use crate::run::{saved_run, storage};
 use crate::script::conversion::Conversion;
+use crate::shell::course::results;
 use crate::shell::model::Model;
 use crate::shell::visit::moves::MAX_LEFT_PLACES;
 use crate::shell::visit::{bookmark, first_bookmark, named_run};
@@ -41,9 +42,11 @@ pub struct TabMemory {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn write(page: &Page) -> Option<String> {
     let course = &page.visitor.course;
+    let marks =
+        course.find_results().map(|it| results::store(it, course.results.is_some())).unwrap_or_default();
     let has_only_watched =
         page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty();
-    if page.surface.is_embedded || has_only_watched && course.attempts.is_empty() {
+    if page.surface.is_embedded || has_only_watched && course.attempts.is_empty() && marks.is_empty() {
         return None;
     }
     let mut room = MAX_STORED_BYTES;
@@ -84,6 +87,7 @@ pub fn write(page: &Page) -> Option<String> {
         unsaved,
         student: course.student_id,
         attempts,
+        marks,
     })
     .ok()
 }
@@ -94,17 +98,21 @@ fn measure(place: &Bookmark) -> usize {
         let lines: usize = script.lines.iter().map(|(_, line)| line.len()).sum();
         lines + script.cases.as_ref().map_or(0, |(_, text, _)| text.len())
     });
-    let texts: usize = place.run.iter().chain(&place.result_codes).map(String::len).sum();
-    texts + script + place.typed.len() + place.address.len() + place.link.len()
+    place.run.as_ref().map_or(0, String::len)
+        + script
+        + place.typed.len()
+        + place.address.len()
+        + place.link.len()
 }
 
-/// Opens the place of the browser's current entry in a blank model. Returns `false` if the tab doesn't remember that
-/// place, and the caller must then open the address.
+/// Gives a blank model the list of marks, and opens the place of the browser's current entry. Returns `false` if the tab
+/// doesn't remember that place, and the caller must then open the address.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok();
     let stored = stored.filter(|it| (VERSION_WITH_COPIES..=VERSION).contains(&it.version));
-    let Some(StoredVisit { version, locks, language, mut places, unsaved, student, attempts }) = stored
+    let Some(StoredVisit { version, locks, language, mut places, unsaved, student, attempts, marks }) =
+        stored
     else {
         return false;
     };
@@ -115,11 +123,12 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     if student != course.student_id {
         places.iter_mut().for_each(Bookmark::forget_step);
     }
-    let Some(entry) = memory.entry else { return false };
-    let Some(position) = places.iter().position(|place| place.id == entry.place) else { return false };
-    if position + 1 == places.len() && !memory.has_same_address {
-        return false;
+    let position = places.iter().position(|place| memory.entry.is_some_and(|entry| entry.place == place.id));
+    let position = position.filter(|position| position + 1 < places.len() || memory.has_same_address);
+    if !model.surface.is_embedded {
+        results::restore(model, &marks, position.is_some());
     }
+    let Some((position, entry)) = position.zip(memory.entry) else { return false };
     if language.is_some_and(|name| name != phrase!("language.name").text()) {
         places.iter_mut().for_each(Bookmark::forget_sentences);
     }

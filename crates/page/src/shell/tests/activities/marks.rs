@@ -7,12 +7,15 @@ use crate::lesson::Passage;
 use crate::lesson::code::Code;
 use crate::lesson::pasted::Source;
 use crate::model::action::{Action, LeaveAction, OpenAction, PageAction, StoryAction};
+use crate::model::activity::PlaceId;
 use crate::model::course::Achievement;
 use crate::model::input::Input;
 use crate::model::layout::LibraryTab;
 use crate::model::lesson::{HandInAction, LessonAction, LoadState, MarksAction};
 use crate::model::runs::RunsAction;
 use crate::shell::course::progress_file;
+use crate::shell::model::StartupInput;
+use crate::shell::visit::reload::{self, TabMemory};
 use crate::time::notes;
 
 const CODES: &str = include_str!("../../../../../../tests/specimens/codes.txt");
@@ -56,18 +59,18 @@ fn the_marks_are_still_there_after_a_solution() {
             come_back(&mut tab);
             assert_eq!(tab.model.place.screen.library_tab(), Some(LibraryTab::Teaching));
             send(&mut tab, MarksAction::Save);
-            assert!(tab.download.ends_with("\nAda,1,0,1,Outlive two,\r\n"), "{}", tab.download);
+            assert!(tab.download.contains("\nAda,1,0,1,Outlive two,,line 3,"), "{}", tab.download);
             assert!(tab.storage.runs().is_empty());
             assert!(tab.model.visitor.course.progress.solution("elect-s3").is_none());
         }
     }
 }
 
-/// Returns the rows that *Save as CSV* writes; empty if there are no marks.
+/// Returns the rows that *Save as CSV* writes, without their checksums; empty if there are no marks.
 fn save_rows(tab: &mut Tab) -> Vec<String> {
     tab.download.clear();
     send(tab, MarksAction::Save);
-    tab.download.lines().skip(1).map(String::from).collect()
+    tab.download.lines().skip(1).map(|row| row.rsplit_once(',').unwrap().0.into()).collect()
 }
 
 #[test]
@@ -100,17 +103,17 @@ fn solve(browser_mark: u64) -> Tab {
     tab
 }
 
-fn save_hand_in(tab: &mut Tab, identity: Option<&str>) -> Result<Source, String> {
+fn save_hand_in(tab: &mut Tab, identity: Option<&str>) -> String {
     identity.into_iter().for_each(|text| tab.send(HandInAction::SetIdentity(text.into())));
     tab.send(HandInAction::Save);
-    Ok(Source { name: "homework.txt".into(), text: std::mem::take(&mut tab.download), is_damaged: false })
+    std::mem::take(&mut tab.download)
 }
 
 #[test]
 fn a_browser_keeps_its_mark_and_its_answer_to_each_label_to_itself() {
     let mut tab = solve(1);
     assert_eq!(tab.model.open_lesson().homework.label, "Name & no.");
-    assert_eq!(save_hand_in(&mut tab, Some(" ")).unwrap().text, "", "a hand-in needs a name");
+    assert_eq!(save_hand_in(&mut tab, Some(" ")), "", "a hand-in needs a name");
     let misspelt = save_hand_in(&mut tab, Some("Wie Wang"));
     let corrected = save_hand_in(&mut tab, Some("Wei Wang"));
     assert_ne!(misspelt, corrected);
@@ -125,25 +128,77 @@ fn a_browser_keeps_its_mark_and_its_answer_to_each_label_to_itself() {
     );
     tab.download.clear();
     tab.click_link("#homework=elect-s3");
-    assert_eq!(save_hand_in(&mut tab, None).unwrap().text, "", "this homework asks for something else");
+    assert_eq!(save_hand_in(&mut tab, None), "", "this homework asks for something else");
 }
 
 #[test]
 fn dropped_hand_ins_of_namesakes_are_joined_with_one_press() {
     let files = [1, 2].map(|mark| save_hand_in(&mut solve(mark), Some("Wei Wang")));
     let mut tab = Tab::open("");
-    let Source { name, text, .. } = files[0].clone().unwrap();
-    tab.send(OpenAction::File { name, text: Ok(text) });
-    assert_eq!(save_rows(&mut tab), ["Wei Wang,1,0,1,Outlive two,"]);
-    send(&mut tab, MarksAction::AddFiles(files.into()));
+    tab.send(OpenAction::File { name: "a.txt".into(), text: Ok(files[0].clone()) });
+    assert_eq!(save_rows(&mut tab), ["Wei Wang,1,0,1,Outlive two,,a.txt"]);
+    send(
+        &mut tab,
+        MarksAction::AddFiles(files.map(|text| Ok(Source::from_text("a.txt", &text).unwrap())).into()),
+    );
     assert_eq!(save_rows(&mut tab).len(), 2);
     send(&mut tab, MarksAction::ToggleJoin("weiwang".into()));
     tab.reload();
-    assert_eq!(save_rows(&mut tab), ["Wei Wang,1,0,1,Outlive two,You joined 2 rows with this name."]);
+    assert_eq!(save_rows(&mut tab), ["Wei Wang,1,0,1,Outlive two,You joined 2 rows with this name.,a.txt"]);
     send(&mut tab, MarksAction::ToggleJoin("weiwang".into()));
     assert_eq!(save_rows(&mut tab).len(), 2);
     send(&mut tab, MarksAction::RemoveFiles);
     assert_eq!(save_rows(&mut tab).len(), 0);
+}
+
+const HAND_INS: &str = include_str!("../../../../../../tests/specimens/hand-ins.txt");
+
+#[test]
+fn two_names_from_one_browser_are_joined_with_one_press() {
+    let mut student = solve(1);
+    let mut tab = paste(&["Ann L", "Ann Lee"].map(|name| save_hand_in(&mut student, Some(name))).concat());
+    assert!(save_rows(&mut tab)[0].contains("The same browser also handed in as Ann Lee."));
+    send(&mut tab, MarksAction::AddAlias { alias: "annl".into(), name: "annlee".into() });
+    tab.reload();
+    assert_eq!(save_rows(&mut tab).len(), 1);
+    send(&mut tab, MarksAction::RemoveAliases("annlee".into()));
+    assert_eq!(save_rows(&mut tab).len(), 2);
+}
+
+#[test]
+fn a_link_adds_its_code_to_the_list_even_if_that_is_closed_or_the_page_loads_again() {
+    let mut tab = paste(HAND_INS);
+    let mut links = CODES.lines().map(|code| format!("#verify={code}"));
+    tab.click_link(&links.next().unwrap());
+    assert_eq!(save_rows(&mut tab).len(), 4);
+    tab.send(LessonAction::Leave);
+    tab.reload();
+    tab.click_link(&links.next().unwrap());
+    assert_eq!(save_rows(&mut tab).len(), 5);
+    let text = reload::write(&tab.model.page()).unwrap();
+    let input = StartupInput { fragment: links.next().unwrap(), ..StartupInput::default() };
+    let model = Model::start(input, PlaceId::default(), Some(&TabMemory { text, ..TabMemory::default() }));
+    assert_eq!(model.visitor.course.results.as_ref().unwrap().files.len(), 3);
+}
+
+#[test]
+fn a_reload_keeps_mails_with_large_attachments() {
+    let picture = format!("{}\n", "AQID".repeat(19)).repeat(30_000);
+    let mail = format!(
+        "From: cy@x\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\n{}\n--b\nContent-Type: image/png\n\
+         Content-Transfer-Encoding: base64\n\n{picture}--b--\n",
+        &HAND_INS[..90]
+    );
+    let mut tab = paste(&format!("{mail}{HAND_INS}"));
+    let rows = save_rows(&mut tab);
+    assert!(rows[0].contains("is damaged") && !tab.model.visitor.course.find_results().unwrap().is_too_large);
+    assert!(reload::write(&tab.model.page()).unwrap().len() < 100_000);
+    tab.reload();
+    let after = save_rows(&mut tab);
+    assert!(
+        after.len() == rows.len() && after[0].contains("is damaged") && after[0].contains("cy@x"),
+        "{after:?}"
+    );
 }
 
 #[test]
@@ -151,7 +206,7 @@ fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
     let code = CODES.lines().find(|line| line.starts_with("elect-s3.")).unwrap();
     let mut tab = paste(&format!("Ann {code}"));
     send(&mut tab, MarksAction::Save);
-    assert!(tab.download.ends_with("\nAnn,1,1,,\r\n"), "{}", tab.download);
+    assert!(tab.download.contains("\nAnn,1,1,,,line 1,"), "{}", tab.download);
     let LoadState::Here(sheets) = &mut Rc::make_mut(&mut tab.model.visitor.course).editions else { panic!() };
     let mut today = sheets.iter().find(|sheet| sheet.challenge.id == "elect-s3").unwrap().clone();
     today.challenge.goals = vec![Passage::from("leader S2".to_owned()).try_into().unwrap()];

@@ -136,7 +136,7 @@ fn add_dialog(offers: &mut Offers, model: &Model, overlay: Overlay) {
 
 fn add_marks_buttons(offers: &mut Offers, model: &Model) {
     let Some(results) = &model.visitor.course.results else { return };
-    let file = Source { name: "class.txt".into(), text: CLASS.into(), is_damaged: false };
+    let file = Source::from_text("class.txt", CLASS).unwrap();
     offers.add("Add files", MarksAction::AddFiles(vec![Ok(file)]).into());
     offers.add_if(!results.files.is_empty(), "Remove the files", MarksAction::RemoveFiles.into());
     let Some(Ok(marks)) = &results.marks else { return };
