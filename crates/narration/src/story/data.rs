@@ -547,7 +547,7 @@ fn print(value: &Contents, max_letters: usize) -> String {
     let items: Box<dyn Iterator<Item = String>> = match value {
         Contents::String(bytes) => Box::new([begin(bytes)].into_iter()),
         Contents::Hash(fields) => {
-            Box::new(fields.iter().map(|(name, it)| format!("{}:{}", begin(name), begin(it))))
+            Box::new(fields.iter().map(|(name, it)| format!("{} → {}", begin(name), begin(it))))
         }
         Contents::Set(members) => Box::new(members.names().map(begin)),
     };

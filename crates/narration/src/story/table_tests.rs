@@ -72,7 +72,7 @@ fn a_value_is_listed_once_with_its_holders_and_new_keys_come_first() {
     let cluster = after(&format!("SET x 1\nSSET likes b a\nHSET pet kind:cat\nSET x 2\n{HEARD}"));
     let expected = [
         "All three agree",
-        "pet=kind:cat (hash, 1 field) S1 S2 S3",
+        "pet=kind → cat (hash, 1 field) S1 S2 S3",
         "likes=a, b (set, 2 members) S1 S2 S3",
         "x=2 () S1 S2 S3",
     ];
@@ -171,7 +171,7 @@ fn long_hashes_and_sets_show_the_items_that_differ() {
         let hashes = list_versions(["HSET db host:pg-1.internal port:5432", "HSET db port:6432", last]);
         assert_eq!(
             hashes,
-            ["db=port:6432, … (hash, 2 fields) S1 S2", "db=port:5432, … (old value, hash, 2 fields) S3"]
+            ["db=port → 6432, … (hash, 2 fields) S1 S2", "db=port → 5432, … (old value, hash, 2 fields) S3"]
         );
         let sets = list_versions(["SSET s ada barbara edsger grace", "SDEL s grace", last]);
         let expected = [

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! {"host":"pg-1.internal","port":6432}     …port":6432}
-//! host:pg-1.internal, port:6432            port:6432, …
+//! host → pg-1.internal, port → 6432        port → 6432, …
 //! ada, barbara, edsger, grace              grace, …
 //! ```
 
@@ -52,7 +52,7 @@ impl Excerpt {
                 Some(_) if value.members().is_some() => parts.push(label),
                 Some(text) => {
                     let texts: Vec<&Bytes> = all.iter().filter_map(|fields| fields.get(name)).collect();
-                    parts.push(format!("{label}:{}", shorten_text(text, &texts)));
+                    parts.push(format!("{label} → {}", shorten_text(text, &texts)));
                 }
             }
         }

@@ -68,9 +68,11 @@ fn describe_change(change: &KeyChange) -> Phrase {
         None => return phrase!("watch.gone", key = key, revision = change.revision),
         Some(Value::String(value)) => value.clone(),
         Some(Value::Hash(fields)) => {
-            let pairs =
-                fields.iter().take(MAX_CHANGE_LETTERS).map(|(field, value)| [&field[..], value].join(&b':'));
-            pairs.collect::<Vec<_>>().join(&b' ')
+            let pairs = fields
+                .iter()
+                .take(MAX_CHANGE_LETTERS)
+                .map(|(field, value)| [&field[..], " → ".as_bytes(), value].concat());
+            pairs.collect::<Vec<_>>().join(&b", "[..])
         }
         Some(Value::Set(members)) => {
             members.iter().take(MAX_CHANGE_LETTERS).cloned().collect::<Vec<_>>().join(&b' ')
