@@ -3,6 +3,8 @@
 //! Only `run`, `step` and `at` advance time, with one exception: while timers are on, a store command waits up to ten
 //! seconds for its answer.
 
+mod answer;
+mod batch;
 mod history;
 mod keep;
 mod pipe;
@@ -12,6 +14,7 @@ mod status;
 mod word;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::io::{IsTerminal, stdin};
 use std::process::ExitCode;
 
@@ -19,15 +22,16 @@ use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
 use rustyline::{CompletionType, Config, Editor};
 
+use self::answer::{Answer, Request};
+use self::batch::{Batch, End};
+use self::word::PromptCommand;
 use super::output::Output;
 use super::{Repl, trace};
 use crate::check::CheckedCluster;
 use crate::recording::Timed;
 use crate::recording::saved::SavedRun;
 use crate::script::line::{Claim, Condition, DEFAULT_TIME_LIMIT, Line, Reply};
-use crate::script::{
-    Completion, Error, KnownNames, LineResult, Session, complete, help, hint, parse_typed, usage,
-};
+use crate::script::{Completion, KnownNames, LineResult, Session, complete, help, usage};
 use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Statement};
 use crate::words::{Weight, caption, format_time, modified, weight};
@@ -58,8 +62,14 @@ pub fn repl(arguments: &Repl) -> ExitCode {
 
 /// The backend that executes input lines: a simulated cluster or a real one.
 trait Interpreter {
-    /// Runs a line and prints the result.
-    fn answer(&mut self, text: &str) -> Flow;
+    /// Runs one of the prompt's own commands, and prints the result.
+    fn run_prompt_command(&mut self, command: &PromptCommand) -> Flow;
+    /// Runs one statement of the line `text`, and prints the result.
+    fn run_statement(&mut self, line: &Line, text: &str) -> Flow;
+    /// Returns the store's answers that have arrived since the last call.
+    fn take_answers(&mut self) -> Vec<Answer>;
+    /// Prints a text at once.
+    fn print(&mut self, text: &str);
     /// Returns the first line that a terminal shows.
     fn greeting(&self) -> &'static str;
     /// Returns the prompt string, such as `> `.
@@ -81,32 +91,35 @@ fn read_input(prompt: &mut dyn Interpreter) -> ExitCode {
     }
 }
 
-/// Answers the lines of the standard input up to the first one that fails, because later lines may rely on it. After a
-/// refused `MULTI`, for example, they would change the data although a `DISCARD` follows.
+/// Answers the lines of the standard input, up to the first one that fails.
 fn read_pipe(prompt: &mut dyn Interpreter) -> ExitCode {
-    let mut status = ExitCode::SUCCESS;
-    for (line, number) in pipe::Lines::new(stdin().lock()).zip(1..) {
-        let line = line.inspect_err(|why| eprintln!("The input {why}."));
-        match line.map_or(Flow::Failed, |line| prompt.answer(&line)) {
-            Flow::Continue => {}
-            Flow::Unmet => status = ExitCode::from(2),
-            Flow::Failed => {
-                eprintln!("Stopped at line {number}. Nothing after it was run.");
-                return ExitCode::from(2);
-            }
-            Flow::Exit => break,
+    let mut batch = Batch::default();
+    let result = pipe::Lines::new(stdin().lock()).try_for_each(|line| match line {
+        Ok(line) => batch.run_line(&line, prompt),
+        Err(why) => {
+            eprintln!("The input {why}.");
+            Err(batch.refuse_line())
         }
-    }
-    status
+    });
+    let number = match result.and_then(|()| batch.finish()) {
+        Ok(()) | Err(End::Exit) => return ExitCode::SUCCESS,
+        Err(End::Failed(number)) => number,
+        Err(End::Unexpected(number)) => {
+            eprintln!(
+                "A command has failed. If that is intended, put `expect reply` and its answer on the next line."
+            );
+            number
+        }
+    };
+    eprintln!("Stopped at line {number}. Nothing after it was run.");
+    ExitCode::from(2)
 }
 
-/// What became of a line.
-#[derive(Clone, Copy, PartialEq, Eq)]
+/// What became of a statement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Flow {
     Continue,
-    /// A condition doesn't hold on real servers. The next line runs all the same.
-    Unmet,
-    /// The line is invalid, or couldn't be carried out. The lines that came with it don't run.
+    /// It couldn't be carried out, or its condition doesn't hold. The lines that came with it don't run.
     Failed,
     Exit,
 }
@@ -160,13 +173,18 @@ fn read_lines(editor: &mut LineEditor, prompt: &mut dyn Interpreter) -> ExitCode
 
 /// Answers what was typed or pasted at a terminal. Like a pipe, a paste stops at the first line that fails.
 fn answer_pasted_lines(text: &str, prompt: &mut dyn Interpreter) -> Flow {
-    let mut lines = text.split(['\n', '\r']);
-    let end =
-        lines.by_ref().map(|line| prompt.answer(line)).find(|flow| matches!(flow, Flow::Failed | Flow::Exit));
-    if end == Some(Flow::Failed) && lines.any(|line| !line.trim().is_empty()) {
-        Output::new().line("The lines after it weren't run.");
+    let lines: Vec<&str> = text.trim_end().split(['\n', '\r']).collect();
+    let mut batch = Batch::default();
+    let has_skipped = match lines.iter().try_for_each(|line| batch.run_line(line, prompt)) {
+        Ok(()) => return Flow::Continue,
+        Err(End::Exit) => return Flow::Exit,
+        Err(End::Failed(number)) => number < lines.len(),
+        Err(End::Unexpected(_)) => true,
+    };
+    if has_skipped {
+        prompt.print("The lines after it weren't run.");
     }
-    end.unwrap_or(Flow::Continue)
+    Flow::Failed
 }
 
 /// Provides completion and usage hints.
@@ -221,6 +239,8 @@ struct Prompt {
     output: Output,
     /// Number of violations already reported.
     reported_violations: usize,
+    /// The latest request of each client, until its answer is taken.
+    awaited: BTreeMap<ClientId, Request>,
 }
 
 impl Interpreter for Prompt {
@@ -231,17 +251,51 @@ impl Interpreter for Prompt {
         }
     }
 
-    fn answer(&mut self, text: &str) -> Flow {
-        // Text copied from this prompt starts with the prompt sign.
-        let text =
-            [MODIFIED_PROMPT, PROMPT].iter().find_map(|prompt| text.strip_prefix(prompt)).unwrap_or(text);
-        let go = match word::read(text) {
-            Some(word::PromptCommand::Exit) => Flow::Exit,
-            Some(word) => self.run_prompt_command(&word),
-            None => self.run_statements(text),
-        };
+    fn run_prompt_command(&mut self, command: &PromptCommand) -> Flow {
+        let flow = self.carry_out(command);
         self.output.flush();
-        go
+        flow
+    }
+
+    fn run_statement(&mut self, line: &Line, text: &str) -> Flow {
+        let mut flow = Flow::Continue;
+        match line {
+            Line::Help(topic) => match help(topic.as_deref()) {
+                Ok(help) if topic.is_none() => {
+                    self.output.line(format!("{help}\n\n{PROMPT_HELP}\n\n{TIME_HELP}"))
+                }
+                Ok(help) => self.output.line(help),
+                Err(why) => self.output.line(why),
+            },
+            Line::Case(name) => {
+                self.reset(self.session.setup.servers);
+                self.output.line(format!("A new run: {name}"));
+            }
+            line => match self.session.check_names(line, text) {
+                Ok(()) => flow = self.execute(line, text),
+                Err(error) => {
+                    self.output.line(error.explain("repl", text));
+                    flow = Flow::Failed;
+                }
+            },
+        }
+        self.output.flush();
+        flow
+    }
+
+    fn take_answers(&mut self) -> Vec<Answer> {
+        let mut answers = Vec::new();
+        self.awaited.retain(|client, request| {
+            let Some(printed) = self.session.scene().answer(Some(*client)) else { return true };
+            answers.push(request.clone().answered(printed));
+            false
+        });
+        answers
+    }
+
+    fn print(&mut self, text: &str) {
+        self.output.line(text);
+        self.output.flush();
     }
 
     fn greeting(&self) -> &'static str {
@@ -265,58 +319,19 @@ impl Prompt {
             trace: arguments.trace,
             output: Output::new(),
             reported_violations: 0,
+            awaited: BTreeMap::new(),
         }
-    }
-
-    /// Runs all statements of a line.
-    fn run_statements(&mut self, text: &str) -> Flow {
-        let Ok(lines) = parse_typed(text).map_err(|error| self.report_error(&error, text)) else {
-            return Flow::Failed;
-        };
-        if !lines.iter().all(|line| self.run_statement(line, text)) {
-            return Flow::Failed;
-        }
-        hint(text).into_iter().for_each(|hint| self.output.line(hint));
-        Flow::Continue
-    }
-
-    /// Runs one statement. Returns false if it names an unknown server or client.
-    fn run_statement(&mut self, line: &Line, text: &str) -> bool {
-        match line {
-            Line::Help(topic) => match help(topic.as_deref()) {
-                Ok(help) if topic.is_none() => {
-                    self.output.line(format!("{help}\n\n{PROMPT_HELP}\n\n{TIME_HELP}"))
-                }
-                Ok(help) => self.output.line(help),
-                Err(why) => self.output.line(why),
-            },
-            Line::Case(name) => {
-                self.reset(self.session.setup.servers);
-                self.output.line(format!("A new run: {name}"));
-            }
-            line => match self.session.check_names(line, text) {
-                Ok(()) => self.execute(line),
-                Err(error) => {
-                    self.report_error(&error, text);
-                    return false;
-                }
-            },
-        }
-        true
     }
 
     fn reset(&mut self, servers: u16) {
         self.session = Session::default();
         self.session.setup.servers = servers;
         self.opened = SavedRun::default();
+        self.awaited.clear();
         (self.statements, self.reported_violations) = (Vec::new(), 0);
     }
 
-    fn report_error(&mut self, error: &Error, text: &str) {
-        self.output.line(error.explain("repl", text));
-    }
-
-    fn execute(&mut self, line: &Line) {
+    fn execute(&mut self, line: &Line, text: &str) -> Flow {
         if self.session.needs_cluster(line) {
             self.ensure_started();
         }
@@ -325,12 +340,17 @@ impl Prompt {
         let result =
             self.run_and_print_events(line, |session, on_event| session.record(line, &mut acts, on_event));
         self.statements.append(&mut acts);
+        let flow = if matches!(result, LineResult::Failed(_)) { Flow::Failed } else { Flow::Continue };
         match result {
             LineResult::Done => {}
             LineResult::Held => self.output.line("It holds."),
-            LineResult::Refused(why) => return self.output.line(format!("Refused: {why}.")),
+            LineResult::Refused(why) => {
+                self.output.line(format!("Refused: {why}."));
+                return flow;
+            }
             LineResult::Failed(found) => self.output.line(format!("It does not hold: {found}.")),
         }
+        self.awaited.extend(Request::of(line, text).map(|request| (request.client, request)));
         if let Line::Act(Statement::Ask { client, .. }) = line {
             self.wait_for_answer(*client, line);
         }
@@ -341,6 +361,7 @@ impl Prompt {
             self.output.line(format!("{mark}."));
         }
         self.print_violations();
+        flow
     }
 
     /// Builds the cluster, if there is none yet.
@@ -409,12 +430,18 @@ mod tests {
     use crate::cli::{Arguments, Command};
 
     #[test]
-    fn a_paste_stops_at_its_first_invalid_line() {
+    fn a_paste_stops_at_its_first_line_that_fails() {
         let Command::Repl(arguments) = Arguments::parse_from(["raftarium", "repl"]).command else {
             panic!("another command");
         };
         let mut prompt = Prompt::new(&arguments);
         assert!(answer_pasted_lines("kill S1\r\nkill S9\r\nkill S2", &mut prompt) == Flow::Failed);
         assert_eq!(prompt.statements.len(), 1);
+        assert_eq!(answer_pasted_lines("CAS x 1 2\nDEL x", &mut prompt), Flow::Failed);
+        assert_eq!(prompt.statements.len(), 2);
+        // A person who types the next line has seen the answer.
+        for typed in ["CAS x 1 2", "DEL x"] {
+            assert_eq!(answer_pasted_lines(typed, &mut prompt), Flow::Continue);
+        }
     }
 }

@@ -155,9 +155,9 @@ fn the_repl_runs_piped_input() {
     answers("set timers=off\nSET x 1\n", &["No answer yet; timers are off"]);
     rejects("kill S9\n", &["unknown server S9 (this cluster has S1…S5)", "     ^^"]);
     answers("kill S1\nkill S1\n", &["S1", "Refused: S1 is down."]);
-    answers(
-        "expect leader\nexpect safe\n",
-        &["It does not hold: no running server leads in term 0.", "It holds."],
+    rejects(
+        "expect safe\nexpect leader\n",
+        &["It holds.", "It does not hold: no running server leads in term 0."],
     );
     answers("help\nhelp kill\nhelp frob\n", &["partition S1 S2 | S3", "Crashes a server", "no help on frob"]);
     answers(&format!("cluster 3\n{TWO_LEADERS_SCRIPT}"), &["BROKEN: "]);
@@ -180,8 +180,6 @@ fn piped_input_stops_at_its_first_invalid_line() {
         assert!(text(&output.stderr).ends_with("Stopped at line 3. Nothing after it was run.\n"));
         assert_eq!(output.status.code(), Some(2));
     }
-    let output = raftarium(&["repl"], "SET x a\nINCR x\nexpect not leader\nGET x\n");
-    assert!(text(&output.stdout).contains("\n\"a\"\n"), "an error of the store is an answer");
 }
 
 #[test]

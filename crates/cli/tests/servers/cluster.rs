@@ -83,7 +83,8 @@ fn the_servers_end_with_the_cluster_and_their_data_stays() {
 fn the_prompt_answers_as_the_simulated_one_and_outlives_its_server() {
     with_env(|env| {
         let _cluster = start(env, 1, "3 --dir data");
-        let prompt = |input| env.raftarium(&format!("repl --connect {}", env.address(1))).with_input(input);
+        let prompt =
+            |input: &str| env.raftarium(&format!("repl --connect {}", env.address(1))).with_input(input);
         let commands =
             "SET k v\nGET k\nHSET h f:v\nHGET h f\nSSET s m\nSHAS s m\nSDEL s m\nDEL k\nGET k\nEXIT\nGET k\n";
         assert_eq!(prompt(commands).ends_with(0), "OK\n\"v\"\n1\n\"v\"\n1\nyes\n1\n1\nnil\n");
@@ -94,7 +95,19 @@ fn the_prompt_answers_as_the_simulated_one_and_outlives_its_server() {
         assert_contains(&prompt("resume S2\n").ends_with(2), "S2 isn't paused");
         let refused = prompt("SET account 5\nMULTI\nDEL account\nDISCARD\n").ends_with(2);
         assert_contains(&refused, "Stopped at line 2");
-        assert_contains(&prompt("expect not safe\nGET account\n").ends_with(2), "\"5\"\n");
+        for guard in ["expect not safe", "CAS account 0 1", "MULTI CAS account 0 1; SET copy 1 EXEC"] {
+            assert_contains(&prompt(&format!("{guard}\nDEL account\n")).ends_with(2), "Stopped at line 1");
+        }
+        let stopped = prompt("GET account\nexpect reply \"0\"\nDEL account\n").ends_with(2);
+        assert_contains(&stopped, "the answer is \"5\"");
+        let expected = "CAS account 0 1\nexpect reply no\nSADD account a\nexpect reply error WRONGTYPE\n\
+                        SET account 1 NX\nSETNX account 1\nGET account\nexpect reply \"5\"\n";
+        prompt(expected).ends_with(0);
+        for line in ["DEL user:*", "SET z me IFEQ nil", "HSET e node:1 10.0.0.1:2379"] {
+            assert_eq!(env.http(1, "POST /do", "", line).0, 400, "{line}");
+        }
+        let quoted = "SET z nil\nSET z a//b IFEQ \"nil\"\nGET z\nHSET e a:1 db.org:\"2\"\nDEL \"z*\"\n";
+        assert_eq!(prompt(quoted).ends_with(0), "OK\nOK\n\"a//b\"\n2\n0\n");
         assert_contains(&prompt("step\n").ends_with(2), "can't be done to real servers");
         // `expect` alone would look at a replay that may not have reached the reply yet.
         let lines = "kill S1\nrun until leader within 300s\nINCR n\n\

@@ -17,9 +17,9 @@ use crate::words::format_time;
 
 impl Prompt {
     /// Runs one of the prompt's own commands.
-    pub(super) fn run_prompt_command(&mut self, word: &PromptCommand) -> Flow {
+    pub(super) fn carry_out(&mut self, word: &PromptCommand) -> Flow {
         let done = match word {
-            PromptCommand::Exit => Ok(String::new()),
+            PromptCommand::Exit => return Flow::Exit,
             PromptCommand::Status => {
                 self.ensure_started();
                 let watched = self.session.watched.as_ref();

@@ -3,21 +3,23 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
+use super::answer::{Answer, Request};
 use super::saving::Saver;
-use super::word::{self, PromptCommand};
+use super::word::PromptCommand;
 use super::{Flow, Interpreter, PROMPT, PROMPT_HELP, keep};
 use crate::cli::Repl;
 use crate::cli::output::Output;
 use crate::recording::Recording;
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT, Line};
 use crate::script::run::{NoObserver, Report, run_case};
-use crate::script::{KnownNames, Script, help, hint, parse_typed};
+use crate::script::{KnownNames, Script, help};
 use crate::service::access::Secret;
 use crate::service::client::{Client, HttpError, LONG_TIMEOUT};
 use crate::service::status::Status;
 use crate::sim::statement::Statement;
 use crate::store::Response;
 
+const HOLDS: &str = "holds";
 const REAL_HELP: &str = "These are real servers. `run` waits, and `expect` checks the replay of their run.";
 
 /// A prompt that sends its statements to real servers.
@@ -31,19 +33,10 @@ pub struct Remote {
     known: KnownNames,
     saver: Saver,
     output: Output,
-}
-
-/// Why a line has no ordinary answer.
-enum Failure {
-    /// A condition doesn't hold, and this was found instead.
-    Unmet(String),
-    Other(String),
-}
-
-impl From<String> for Failure {
-    fn from(why: String) -> Failure {
-        Failure::Other(why)
-    }
+    /// The answer to this prompt's latest store command; `None` before the first.
+    latest: Option<Answer>,
+    /// Whether that answer hasn't been taken yet.
+    is_latest_new: bool,
 }
 
 impl Remote {
@@ -58,6 +51,8 @@ impl Remote {
             known,
             saver: Saver::new(arguments),
             output: Output::new(),
+            latest: None,
+            is_latest_new: false,
         };
         remote.find_server().map(|_| remote)
     }
@@ -85,23 +80,39 @@ impl Remote {
         Err(first_error.unwrap_or_default())
     }
 
-    fn run_line(&mut self, line: &Line) -> Result<String, Failure> {
+    fn run_line(&mut self, line: &Line, text: &str) -> Result<String, String> {
         match line {
             Line::Help(None) => Ok(format!("{}\n\n{PROMPT_HELP}\n\n{REAL_HELP}", help(None)?)),
-            Line::Help(topic) => Ok(help(topic.as_deref())?),
+            Line::Help(topic) => help(topic.as_deref()),
             Line::Run(span) => {
                 thread::sleep(Duration::from_micros(span.0));
                 Ok(String::new())
             }
-            Line::Expect(condition) => self.check(condition, Duration::ZERO),
+            // The replay may not have reached this prompt's answer yet, or may end with another client's.
+            Line::Expect(condition) => {
+                match self.latest.as_ref().and_then(|it| Some((it.check(condition)?, it))) {
+                    Some((true, _)) => Ok(HOLDS.into()),
+                    Some((false, answer)) => Err(format!("does not hold: the answer is {}", answer.printed)),
+                    None => self.check(condition, Duration::ZERO),
+                }
+            }
             Line::RunUntil { condition, within } => {
                 self.check(condition, Duration::from_micros(within.unwrap_or(DEFAULT_TIME_LIMIT).0))
             }
-            line => match self.send(line)? {
-                // An error of the store is an answer, as it is at the simulated prompt.
-                Err(HttpError(_, answer)) if Response::is_printed_error(&answer) => Ok(answer),
-                answer => Ok(answer.map_err(String::from)?),
-            },
+            line => {
+                let request = Request::of(line, text);
+                self.latest.take_if(|_| request.is_some());
+                let printed = match self.send(line)? {
+                    // An error of the store is an answer, as it is at the simulated prompt.
+                    Err(HttpError(_, answer)) if Response::is_printed_error(&answer) => answer,
+                    answer => answer?,
+                };
+                if let Some(request) = request {
+                    self.latest = Some(request.answered(printed.clone()));
+                    self.is_latest_new = true;
+                }
+                Ok(printed)
+            }
         }
     }
 
@@ -133,19 +144,19 @@ impl Remote {
     }
 
     /// Checks a condition in the replay, again and again until it holds or the time is up.
-    fn check(&mut self, condition: &Condition, within: Duration) -> Result<String, Failure> {
+    fn check(&mut self, condition: &Condition, within: Duration) -> Result<String, String> {
         let began = Instant::now();
         loop {
             let text = self.download()?;
             // A comment after the first line says why the replay doesn't reach the present.
             if let Some(remark) = text.lines().skip(1).find_map(|line| line.strip_prefix("# ")) {
-                return Err(format!("This can't be checked. {remark}").into());
+                return Err(format!("This can't be checked. {remark}"));
             }
             let script = Script::parse(&text).map_err(|errors| errors.explain("/run"))?;
             let (session, _) = run_case(&script, &script.cases[0], &mut Report::default(), &mut NoObserver);
             match session.scene().check(condition) {
-                Ok(()) => return Ok("holds".into()),
-                Err(found) if began.elapsed() >= within => return Err(Failure::Unmet(found.to_string())),
+                Ok(()) => return Ok(HOLDS.into()),
+                Err(found) if began.elapsed() >= within => return Err(format!("does not hold: {found}")),
                 Err(_) => {}
             }
         }
@@ -176,24 +187,39 @@ impl Remote {
         Ok(format!("{shown} holds the run since the servers last saved their disks."))
     }
 
-    /// Runs all statements of a line, and returns the hint for it, if there is one.
-    fn run_statements(&mut self, text: &str) -> Result<String, Failure> {
-        for line in parse_typed(text).map_err(|error| error.explain("repl", text))? {
-            let answer = self.run_line(&line)?;
-            self.print(&answer);
-        }
-        Ok(hint(text).unwrap_or_default())
+    /// Prints an answer or an error.
+    fn report(&mut self, result: Result<String, String>) -> Flow {
+        let (Ok(text) | Err(text)) = &result;
+        self.print(text);
+        if result.is_ok() { Flow::Continue } else { Flow::Failed }
+    }
+}
+
+impl Interpreter for Remote {
+    fn run_prompt_command(&mut self, command: &PromptCommand) -> Flow {
+        let result = match *command {
+            PromptCommand::Exit => return Flow::Exit,
+            PromptCommand::Status => self.status(),
+            PromptCommand::Save { file, is_forced } => self.save(file, is_forced),
+            PromptCommand::Open { .. } => {
+                Err("real servers can't open a run; use `raftarium repl` alone".into())
+            }
+            PromptCommand::Link(page) => {
+                let recorded = self.download().and_then(|script| Recording::of_text(&script));
+                recorded.and_then(|recorded| keep::link(page, keep::add_digests(recorded).into()))
+            }
+        };
+        self.report(result)
     }
 
-    /// Prints an answer or an error.
-    fn report(&mut self, result: Result<String, Failure>) -> Flow {
-        let (text, flow) = match result {
-            Ok(text) => (text, Flow::Continue),
-            Err(Failure::Unmet(found)) => (format!("does not hold: {found}"), Flow::Unmet),
-            Err(Failure::Other(why)) => (why, Flow::Failed),
-        };
-        self.print(&text);
-        flow
+    fn run_statement(&mut self, line: &Line, text: &str) -> Flow {
+        let result = self.run_line(line, text);
+        self.report(result)
+    }
+
+    fn take_answers(&mut self) -> Vec<Answer> {
+        let is_new = std::mem::take(&mut self.is_latest_new);
+        self.latest.iter().filter(|_| is_new).cloned().collect()
     }
 
     fn print(&mut self, text: &str) {
@@ -201,28 +227,6 @@ impl Remote {
             self.output.line(text);
             self.output.flush();
         }
-    }
-}
-
-impl Interpreter for Remote {
-    fn answer(&mut self, text: &str) -> Flow {
-        let result = match word::read(text) {
-            Some(PromptCommand::Exit) => return Flow::Exit,
-            Some(PromptCommand::Status) => self.status(),
-            Some(PromptCommand::Save { file, is_forced }) => self.save(file, is_forced),
-            Some(PromptCommand::Open { .. }) => {
-                Err("real servers can't open a run; use `raftarium repl` alone".into())
-            }
-            Some(PromptCommand::Link(page)) => {
-                let recorded = self.download().and_then(|script| Recording::of_text(&script));
-                recorded.and_then(|recorded| keep::link(page, keep::add_digests(recorded).into()))
-            }
-            None => {
-                let result = self.run_statements(text);
-                return self.report(result);
-            }
-        };
-        self.report(result.map_err(Failure::Other))
     }
 
     fn greeting(&self) -> &'static str {
