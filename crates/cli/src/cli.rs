@@ -69,9 +69,10 @@ enum Command {
     Search(search::Arguments),
     /// Starts an interactive prompt for the script language.
     ///
-    /// Input from a pipe or a file stops at its first invalid line.
+    /// Input from a pipe or a file stops at an invalid line or a failed `expect`. It also stops at an error of the
+    /// store or a `CAS` that answers no, unless the next line expects that reply.
     ///
-    /// Exit status: 2 if it stopped there, or if an `expect` failed on real servers, otherwise 0.
+    /// Exit status: 2 if it stopped, otherwise 0.
     Repl(Repl),
     /// Tests random clusters under random faults.
     ///
@@ -188,7 +189,11 @@ pub struct Repl {
 /// Parses the arguments and runs the subcommand, which may serve this page.
 pub fn run_with_page(page: Page) -> ExitCode {
     open::PAGE.get_or_init(|| page);
-    match Arguments::parse().command {
+    let arguments = match Arguments::try_parse() {
+        Ok(arguments) => arguments,
+        Err(error) => return report_wrong_arguments(&error),
+    };
+    match arguments.command {
         Command::Open(arguments) => open::open(&arguments),
         Command::Servers(command) => servers::run(command),
         Command::Run(arguments) => run::run(&arguments),
@@ -206,4 +211,14 @@ pub fn run_with_page(page: Page) -> ExitCode {
         Command::Export(arguments) => export::export(&arguments),
         Command::Link(arguments) => link::link(&arguments),
     }
+}
+
+/// Prints the help, the version or a mistake. A mistake repeats an argument, so it loses its colours if that has a
+/// control character.
+fn report_wrong_arguments(error: &clap::Error) -> ExitCode {
+    if !std::env::args_os().any(|argument| argument.to_string_lossy().contains(char::is_control)) {
+        error.exit();
+    }
+    eprintln!("{}", error.render().to_string().trim_end());
+    ExitCode::from(2)
 }

@@ -14,6 +14,15 @@ use raftarium_server as service;
 use raftarium_sim::{check, figures, recording, script, sim, store, words, world};
 use raftarium_version as version;
 
+// Messages repeat what users, files and servers have said. These two macros hide those of the standard library in the whole
+// crate, so that no message can carry a command to the terminal. `cli::output::Output` does the same.
+macro_rules! println {
+    ($($message:tt)+) => { std::println!("{}", $crate::script::error::for_terminal(&format!($($message)+))) };
+}
+macro_rules! eprintln {
+    ($($message:tt)+) => { std::eprintln!("{}", $crate::script::error::for_terminal(&format!($($message)+))) };
+}
+
 pub mod cli;
 
 #[path = "../../../tests/common/listing.rs"]

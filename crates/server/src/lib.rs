@@ -56,5 +56,5 @@ pub use viewer::PageFiles;
 /// Writes a line to the standard error. A closed pipe or a full disk there must not stop a server.
 fn log(line: impl std::fmt::Display) {
     use std::io::Write;
-    let _ = std::io::stderr().write_all(format!("{line}\n").as_bytes());
+    let _ = std::io::stderr().write_all(script::error::for_terminal(&format!("{line}\n")).as_bytes());
 }

@@ -7,6 +7,7 @@ use csv::{QuoteStyle, Reader, WriterBuilder};
 use crate::check::CheckedCluster;
 use crate::figures::{CLUSTER_COLUMNS, Figures, csv_header, rows};
 use crate::raft::Time;
+use crate::script::error::escaped;
 use crate::sim::event::Event;
 
 /// The statistics of each run so far, with the names of its file and case.
@@ -18,7 +19,7 @@ pub struct Table {
 impl Table {
     /// Starts a new run.
     pub(crate) fn start_run(&mut self, file: &str, case: &str) {
-        self.runs.push((file.into(), case.into(), Figures::default()));
+        self.runs.push((escaped(file), escaped(case), Figures::default()));
     }
 
     /// Adds an event to the current run.
@@ -41,8 +42,8 @@ impl Table {
         for (file, case, figures) in &self.runs {
             let names = [file, case]
                 .map(|name| if needs_apostrophe(name) { format!("'{name}") } else { name.clone() });
-            // A spreadsheet may also split at semicolons and tabs, which the writer doesn't know.
-            let has_delimiter = names.iter().any(|name| name.contains([';', '\t']));
+            // A spreadsheet may also split at semicolons, which the writer doesn't know.
+            let has_delimiter = names.iter().any(|name| name.contains(';'));
             let style = if has_delimiter { QuoteStyle::NonNumeric } else { QuoteStyle::Necessary };
             let mut writer = WriterBuilder::new().quote_style(style).from_writer(&mut bytes);
             for row in rows(figures) {

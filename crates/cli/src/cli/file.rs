@@ -7,11 +7,11 @@ pub(super) use raftarium_renderer::text_file::{decode, read_beyond, read_bytes, 
 use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::{Link, has_link, is_link};
-use crate::recording::saved::{LoadError, SavedBranch, SavedRun};
+use crate::recording::saved::{LoadError, SavedBranch, SavedRun, find_newer_format};
 use crate::recording::{Origin, Player, Recording};
 use crate::script::Script;
 use crate::script::error::escaped;
-use crate::store::text::quoted;
+use crate::store::text::{cut, quoted};
 
 /// Maximum number of events that are replayed to compute or verify a recording's digests.
 const MAX_EVENTS: u32 = 2_000_000;
@@ -31,7 +31,7 @@ pub enum Input {
 /// Reads an argument that is a link, or that names a file with a link or a script.
 ///
 /// # Errors
-/// If [`read_text`] fails, or the end of a recording is missing.
+/// If [`read_text`] or [`check_format`] fails, or the end of a recording is missing.
 pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
     if let Some(link) = path.to_str().filter(|text| has_link(text)) {
         return Ok(Input::Link(link.to_owned()));
@@ -41,6 +41,7 @@ pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
         return Err(LESSON_LINK.into());
     }
     let text = read_text(path, max_bytes)?;
+    check_format(&text)?;
     match is_link(&text) {
         false if is_lesson(&text) => Err(LESSON_LINK.into()),
         true => Ok(Input::Link(text)),
@@ -48,6 +49,14 @@ pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
             Err("is cut short: the end of this recording is missing. To play the rest anyway, delete the lines at the top that begin with #".into())
         }
         false => Ok(Input::Script(text)),
+    }
+}
+
+/// Refuses a saved run of a later format, whose lines may mean something else. Any other text passes.
+pub fn check_format(text: &str) -> Result<(), String> {
+    match find_newer_format(text) {
+        Some(number) => Err(format!("was probably saved by a newer version: format {}", cut(number, 20))),
+        None => Ok(()),
     }
 }
 

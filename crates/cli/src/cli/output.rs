@@ -3,6 +3,8 @@
 
 use std::io::{BufWriter, Stdout, Write, stdout};
 
+use crate::script::error::for_terminal;
+
 /// Buffered standard output. The writer is `None` after the first error.
 pub struct Output {
     writer: Option<BufWriter<Stdout>>,
@@ -13,10 +15,10 @@ impl Output {
         Output { writer: Some(BufWriter::new(stdout())) }
     }
 
-    /// Writes a line, or several.
+    /// Writes a line, or several, with their control characters escaped.
     pub fn line(&mut self, text: impl std::fmt::Display) {
         if let Some(writer) = &mut self.writer
-            && writeln!(writer, "{text}").is_err()
+            && writeln!(writer, "{}", for_terminal(&text.to_string())).is_err()
         {
             self.writer = None;
         }

@@ -18,8 +18,10 @@ mod listing;
 #[path = "../../../../tests/common/long_runs.rs"]
 mod long_runs;
 mod outputs;
+mod pipes;
 #[path = "../../../../tests/common/program.rs"]
 mod program;
 mod puzzles;
+mod terminal;
 mod whole_runs;
 mod your_own_raft;

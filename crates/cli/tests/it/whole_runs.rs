@@ -62,3 +62,28 @@ fn the_other_commands_play_the_open_branch_without_its_waiting_commands() {
         run_command(&["run", "-"], input);
     }
 }
+
+#[test]
+fn every_command_refuses_a_newer_format() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("newer.raft");
+    let name = path.to_str().unwrap();
+    for (start, number) in [("", "3"), ("\n  ", "99999999999")] {
+        std::fs::write(&path, start.to_owned() + &FILE.replace("# Format 2", &format!("# Format {number}")))
+            .unwrap();
+        for command in [
+            &["run", name][..],
+            &["digest", name],
+            &["export", "--as", "jsonl", name],
+            &["diff", name, name],
+            &["link", name],
+            &["search", "--every", "--start", name],
+            &["repl"],
+        ] {
+            let output = raftarium(command, format!("open {name}"));
+            let printed = text(&output.stdout) + &text(&output.stderr);
+            assert!(printed.contains(&format!("newer version: format {number}")), "{command:?}: {printed}");
+            assert_eq!(output.status.code(), Some(2), "{command:?}");
+        }
+    }
+}

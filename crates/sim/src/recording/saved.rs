@@ -212,10 +212,10 @@ impl SavedRun {
     /// # Errors
     /// If the text is not a recording, or a program has written it and one of its parts can't be read.
     pub fn parse(text: &str) -> Result<SavedRun, LoadError> {
-        let format = find_format(text);
-        if let Some(newer) = format.filter(|format| *format > FORMAT) {
+        if let Some(newer) = find_newer_format(text) {
             return Err(LoadError::Newer(format!("format {newer}")));
         }
+        let format = find_format(text);
         let (recording, end) = Recording::from_script(text).map_err(|unread| match unread {
             ReadError::NoScript(why) if has_header(text) => LoadError::Newer(why),
             // A binary file contains NUL bytes or was decoded with replacement characters.
@@ -263,9 +263,18 @@ fn parse_header(text: &str) -> Option<(Moment, usize, usize)> {
 }
 
 /// Returns the number of a file's format; `None` for format 1, and for a handwritten file.
-fn find_format(text: &str) -> Option<u32> {
+fn find_format(text: &str) -> Option<&str> {
     Origin::of_script(text)?;
-    list_leading_comments(text).find_map(|line| line.strip_prefix(FORMAT_PREFIX)?.parse().ok())
+    // Editors and HTML add a byte order mark, empty lines or indentation.
+    let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.is_empty());
+    let mut formats =
+        lines.take_while(|line| line.starts_with('#')).filter_map(|line| line.strip_prefix(FORMAT_PREFIX));
+    formats.find(|number| number.bytes().all(|byte| byte.is_ascii_digit()))
+}
+
+/// Returns the number of a file's format if this version can't read that format.
+pub fn find_newer_format(text: &str) -> Option<&str> {
+    find_format(text).filter(|number| !number.parse().is_ok_and(|number: u32| number <= FORMAT))
 }
 
 fn list_leading_comments(text: &str) -> impl Iterator<Item = &str> {

@@ -120,6 +120,23 @@ pub fn escaped(text: &str) -> String {
     text.chars().map(shown).collect()
 }
 
+/// Escapes the characters that a terminal would obey, in a whole message. Line ends and tabs stay.
+///
+/// JSON may hold the characters from U+007F on as they are. They get JSON's escape, so that such a text stays valid.
+pub fn for_terminal(message: &str) -> String {
+    let mut text = String::with_capacity(message.len());
+    for (at, c) in message.char_indices() {
+        match c {
+            '\n' | '\t' => text.push(c),
+            '\r' if message[at..].starts_with("\r\n") => text.push(c),
+            '\0'..='\u{1f}' => text.extend(c.escape_unicode()),
+            '\u{7f}'..='\u{9f}' => text += &format!("\\u{:04x}", u32::from(c)),
+            c => text.push(c),
+        }
+    }
+    text
+}
+
 /// Returns the visible part of a line, and the carets for it.
 fn underlined(span: Span, source: &str) -> (String, String) {
     let characters: Vec<char> = source.chars().collect();

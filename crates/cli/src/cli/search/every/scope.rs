@@ -83,6 +83,7 @@ enum OrderChoice {
 /// Reads the script of `--start`.
 fn read_start(path: &Path) -> Result<String, String> {
     let text = file::read_text(path, MAX_SCRIPT_BYTES)?;
+    file::check_format(&text)?;
     match Script::parse(&text).map_or(1, |script| script.cases.len()) {
         1 => Ok(text),
         several => {
