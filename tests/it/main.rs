@@ -20,6 +20,7 @@ mod invocation;
 mod layering;
 #[path = "../common/listing.rs"]
 mod listing;
+mod literal_words;
 #[path = "../common/long_runs.rs"]
 mod long_runs;
 #[path = "../common/memory.rs"]

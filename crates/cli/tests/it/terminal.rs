@@ -18,7 +18,7 @@ fn assert_harmless(printed: &str) {
 fn messages_have_no_control_characters() {
     let script = format!("case \"{COMMANDS}\"\nrun 1ms # {COMMANDS}\n");
     let mut run = SavedRun::from_file(include_str!("../../../../tests/specimens/whole/run.raft")).unwrap();
-    run.branches[0].name = format!("x\n# Branch x{COMMANDS}");
+    run.branches[0].name = format!("{COMMANDS}\n# Branch x{COMMANDS}");
     let link = Link { run, ..Link::default() }.encode();
     for (arguments, input) in [
         (&["run", "--trace", "-"][..], &script),

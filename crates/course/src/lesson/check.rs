@@ -5,6 +5,7 @@
 
 mod attempts;
 mod guessing;
+mod readings;
 mod redundancy;
 mod wording;
 
@@ -25,10 +26,10 @@ use crate::script::line::Claim;
 pub fn check(course: &Course) -> Vec<Fault> {
     let lessons = course.lessons.iter().flat_map(lesson);
     let challenges = course.challenges.iter().chain(&course.earlier_editions);
-    lessons.chain(challenges.flat_map(challenge)).collect()
+    lessons.chain(challenges.flat_map(challenge)).chain(readings::find_two_readings(course)).collect()
 }
 
-/// Like [`check`], with one budget of events for the whole course.
+/// Like [`check`], for a course in a link: it has one budget of events, and its lines keep the reading that they had.
 ///
 /// # Errors
 /// With the place at which that is used up.

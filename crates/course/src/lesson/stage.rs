@@ -68,7 +68,7 @@ impl Stage {
             self.text.push('\n');
             self.line_origins.push((piece.file.clone(), piece.line + number));
         }
-        let script = match Script::parse(&self.text) {
+        let script = match Script::parse_lesson(&self.text) {
             Ok(script) => script,
             Err(unreadable) => {
                 let fault = |error: &crate::script::Error| self.fault(error.line, error.message());

@@ -1,5 +1,7 @@
 //! The answer to a request or to a change of members, in a few words. The command field and the console show it.
 
+use std::collections::BTreeSet;
+
 use super::effects::{awaits_effect, explain};
 use super::sides::share_side;
 use crate::facts::{
@@ -11,7 +13,7 @@ use crate::raft::membership::Change;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
-use crate::store::{Command, Response, shown, text};
+use crate::store::{Bytes, Command, Response, shown, text};
 use crate::why::clients::describe_refusal;
 use crate::words::describe_store_error;
 use crate::words::language::{Phrase, phrase};
@@ -285,6 +287,25 @@ fn of_write(cluster: &Cluster, write: &Trace) -> Answer {
     }
 }
 
+/// Names the fields that an `HSET` has set, of which `new_count` are new.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_fields(fields: &[(Bytes, Bytes)], new_count: u64) -> Phrase {
+    const MAX_NAMED_FIELDS: usize = 6;
+    const MAX_LETTERS: usize = 32;
+    let all: BTreeSet<&Bytes> = fields.iter().map(|(name, _)| name).collect();
+    let mut names: Vec<String> =
+        all.iter().take(MAX_NAMED_FIELDS).map(|it| shown::value(it, MAX_LETTERS)).collect();
+    names.extend((all.len() > MAX_NAMED_FIELDS).then(|| "…".into()));
+    let names = names.join(", ");
+    if new_count == 0 {
+        phrase!("result.overwritten", n = all.len(), fields = names)
+    } else if new_count == all.len() as u64 {
+        phrase!("result.fields", n = new_count, fields = names)
+    } else {
+        phrase!("result.fields.mixed", n = new_count, fields = names)
+    }
+}
+
 fn of_response(call: &Call, response: &Response) -> Answer {
     let command = &call.operation.command;
     let count = |count: &i64| count.unsigned_abs();
@@ -306,8 +327,7 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (_, Response::Ok) => phrase!("result.ok"),
         (Command::HGet { .. }, Response::Nil) => phrase!("result.no_field"),
         (_, Response::Nil) => phrase!("result.no_key"),
-        (Command::HSet { fields, .. }, Response::Count(0)) => phrase!("result.overwritten", n = fields.len()),
-        (Command::HSet { .. }, Response::Count(n)) => phrase!("result.fields", n = count(n)),
+        (Command::HSet { fields, .. }, Response::Count(n)) => describe_fields(fields, count(n)),
         (Command::SSet { .. }, Response::Count(n)) => phrase!("result.members", n = count(n)),
         (
             Command::Del { .. } | Command::DelEx { .. } | Command::HDel { .. } | Command::SDel { .. },

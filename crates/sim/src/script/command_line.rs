@@ -1,6 +1,6 @@
 //! How a statement came into a run: who made it, how it was spelt, and when it was entered.
 
-use super::list_comment_words;
+use super::text::list_comment_words;
 use crate::raft::Micros;
 use crate::store::duration;
 use crate::store::text::quoted;

@@ -67,10 +67,22 @@ impl Script {
         Script::parse_in(text, Meanings::of_script(text))
     }
 
+    /// Reads a lesson's script, which may come from a link. It therefore has no [late refusals](super::find_late_refusal).
+    ///
+    /// # Errors
+    /// As for [`parse`](Script::parse).
+    pub fn parse_lesson(text: &str) -> Result<Script, ScriptErrors> {
+        Script::parse_from(text, Meanings::of_script(text), LineSource::Lesson)
+    }
+
     /// Reads a script whose meanings are known from elsewhere than its comments.
     pub(crate) fn parse_in(text: &str, meanings: Meanings) -> Result<Script, ScriptErrors> {
+        Script::parse_from(text, meanings, LineSource::Script)
+    }
+
+    fn parse_from(text: &str, meanings: Meanings, origin: LineSource) -> Result<Script, ScriptErrors> {
         let mut errors = Vec::new();
-        let mut lines = read(text, meanings, &mut errors);
+        let mut lines = read(text, meanings, origin, &mut errors);
         if meanings == Meanings::Old {
             convert_script(&mut lines);
         }
@@ -120,7 +132,12 @@ impl ScriptErrors {
     }
 }
 
-fn read(text: &str, meanings: Meanings, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
+fn read(
+    text: &str,
+    meanings: Meanings,
+    origin: LineSource,
+    errors: &mut Vec<(Error, String)>,
+) -> Vec<Source> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let is_handwritten = meanings == Meanings::Current && find_core(text).is_none();
     let all: Vec<&str> = text.lines().collect();
@@ -129,7 +146,7 @@ fn read(text: &str, meanings: Meanings, errors: &mut Vec<(Error, String)>) -> Ve
     while index < all.len() {
         let (text, mut statements, taken) = parse_wrapped_line(&all[index..], meanings);
         if is_handwritten {
-            statements = statements.and_then(|lines| check_parsed(&text, lines, LineSource::Script));
+            statements = statements.and_then(|lines| check_parsed(&text, lines, origin));
         }
         let number = index + 1;
         index += taken;

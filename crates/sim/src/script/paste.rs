@@ -18,7 +18,7 @@ mod windows;
 use super::line::Line;
 use super::parse::{ask, parse_line};
 use super::readings::spans::{end_of, shorten, source, split_at_column};
-use super::readings::{Ambiguity, is_store_command, request_words};
+use super::readings::{Ambiguity, is_store_command, request_words, values};
 use super::text::{self, Word};
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
@@ -242,7 +242,7 @@ fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<S
     for _ in 0..MAX_JOINED_LINES {
         let is_open = has_open_value(&line);
         let before_backslash = line.trim_end().strip_suffix(" \\").filter(|_| !is_open && !rest.is_empty());
-        if !is_open && before_backslash.is_none() {
+        if !is_open && before_backslash.is_none() || is_open && is_complete(&line, rest) {
             return Ok(line.trim().into());
         }
         let Some(row) = take_continuation(&line, has_prompt, rest) else { break };
@@ -254,6 +254,16 @@ fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<S
         };
     }
     Err(Problem::without_end(phrase!("paste.open")))
+}
+
+/// Returns whether the open quote or bracket is a letter of a value, as in `SET decade '90s`. If rows follow, it may
+/// also begin a value of several rows.
+fn is_complete(line: &str, rest: &[&str]) -> bool {
+    let last = line.split_whitespace().next_back().unwrap_or_default();
+    last.contains(char::is_alphanumeric)
+        && !last.contains('"')
+        && rest.is_empty()
+        && values::ends_with_certain(line)
 }
 
 /// Returns the commands in a row that calls a program, and in the rows that continue it.

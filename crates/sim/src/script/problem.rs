@@ -13,6 +13,9 @@ use crate::sim::statement::{ClientId, Party};
 use crate::store::CommandProblem;
 use crate::words::language::{Phrase, phrase, verbatim};
 
+/// The length of the longest reading that an error's message repeats. A part of a reading would store something else.
+pub(super) const MAX_OFFER_LETTERS: usize = 400;
+
 /// What is wrong with a line. Each `word` is the word at fault, as messages print it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {

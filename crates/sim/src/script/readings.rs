@@ -4,6 +4,7 @@
 //! people write passes [`check`] too: on the page, at the prompt, over `/do`, and in scripts. Quotes always settle the
 //! question, so every value can still be written. Stored runs aren't checked, and a printed statement always passes.
 
+mod literals;
 mod options;
 pub(super) mod punctuation;
 mod redis;
@@ -12,27 +13,27 @@ mod settings;
 pub(super) mod spans;
 #[cfg(test)]
 mod tests;
+pub(super) mod values;
 
 use super::cause::Cause;
 use super::error::Error;
 use super::line::Line;
 use super::parse::{ask, parse_line, parse_lines, without_backticks, without_prompt};
-use super::problem::Problem;
+use super::problem::{MAX_OFFER_LETTERS, Problem};
 use super::synonyms;
 use super::text::{self, Word};
-use crate::store::text::cut;
 use crate::words::language::{Phrase, phrase};
 
 pub(super) use settings::is_read_as_setting;
-
-/// The number of characters of a reading that an error's message repeats.
-const MAX_OFFER_LETTERS: usize = 400;
 
 /// Where a line comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Source {
     /// A script, in which a `#` after a space always begins a comment.
     Script,
+    /// A lesson's script while it plays. Links hold lessons, so these must not meet a refusal that is newer than the
+    /// link. The author gets all refusals from [`find_late_refusal`].
+    Lesson,
     /// The page's field, the prompt, or `/do`.
     Typed,
     /// A pasted line that has `redis-cli`, or that program's prompt.
@@ -63,7 +64,8 @@ impl Ambiguity {
     /// Returns an error that points at the whole statement in `line`.
     fn into_error(self, line: &str) -> Error {
         let reason = self.reason;
-        let mut offers = self.offers.iter().map(|offer| cut(offer, MAX_OFFER_LETTERS));
+        let are_short = self.offers.iter().all(|offer| offer.chars().count() <= MAX_OFFER_LETTERS);
+        let mut offers = self.offers.into_iter().filter(|_| are_short);
         let phrase = match (offers.next(), offers.next()) {
             (Some(line), Some(other)) => {
                 phrase!("mistake.corrected.either", line = line, other = other, reason = reason)
@@ -81,6 +83,11 @@ impl Ambiguity {
 /// If the line doesn't parse, or has two plausible readings.
 pub fn parse_typed(line: &str) -> Result<Vec<Line>, Error> {
     parse_checked(line, Source::Typed)
+}
+
+/// Returns the error for a line that a script refuses, although it plays in a lesson; `None` for any other line.
+pub fn find_late_refusal(line: &str) -> Option<Error> {
+    parse_checked(line, Source::Script).err().filter(|_| parse_checked(line, Source::Lesson).is_ok())
 }
 
 /// Like [`parse_lines`], but refuses a line with two readings.
@@ -116,38 +123,46 @@ pub(super) fn check_parsed(line: &str, lines: Vec<Line>, source: Source) -> Resu
 pub(super) fn check(line: &str, source: Source) -> Result<(), Ambiguity> {
     let words = request_words(line);
     if words.is_empty() {
-        return check_given(line);
+        return check_given(line, source);
     }
     remarks::check(line, &words)?;
     punctuation::check(line, &words)?;
-    if source != Source::Script {
+    if matches!(source, Source::Typed | Source::Redis) {
         remarks::check_comment(line)?;
     }
     settings::check(line, &words)?;
-    let end = words.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(words.len());
-    let (commands, is_in_transaction) = match &words[..end] {
+    let (commands, is_in_transaction) = list_commands(&words);
+    for command in &commands {
+        options::check(line, command, is_in_transaction)?;
+        redis::check(line, command, source)?;
+        if source != Source::Lesson {
+            literals::check(line, command, is_in_transaction)?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the commands of a request without its `@` suffixes, and whether they are in a transaction.
+fn list_commands(words: &[Word]) -> (Vec<Vec<Word>>, bool) {
+    match &words[..ask::find_suffixes(words)] {
         [multi, body @ .., exec] if multi.is("multi") && exec.is("exec") => {
             let start = usize::from(body.first().is_some_and(|word| word.is("unguarded")));
             (text::split_at_semicolons(&body[start..]), true)
         }
         command => (vec![command.to_vec()], false),
-    };
-    for command in &commands {
-        options::check(line, command, is_in_transaction)?;
-        redis::check(line, command, source == Source::Redis)?;
     }
-    Ok(())
 }
 
 /// Checks the commands in `given S1 log="1:SET x 1"`. Any other line passes.
-fn check_given(line: &str) -> Result<(), Ambiguity> {
+fn check_given(line: &str, source: Source) -> Result<(), Ambiguity> {
     if !line.trim_start().get(.."given".len()).is_some_and(|start| start.eq_ignore_ascii_case("given")) {
         return Ok(());
     }
+    let source = if source == Source::Lesson { source } else { Source::Script };
     for entry in text::words(line).unwrap_or_default().iter().flat_map(|word| word.split(b',')) {
         if let Some((_, command)) = String::from_utf8_lossy(&entry.bytes()).split_once(':') {
             // With a client, `SET` is always the store's.
-            check(&format!("c1: {command}"), Source::Script).map_err(|mut ambiguity| {
+            check(&format!("c1: {command}"), source).map_err(|mut ambiguity| {
                 ambiguity.offers.iter_mut().for_each(|offer| *offer = offer.replacen("c1: ", "", 1));
                 ambiguity
             })?;

@@ -236,7 +236,8 @@ impl Session {
             LineResult::Done | LineResult::Held => None,
             LineResult::Refused(_) if is_refusal_expected => None,
             LineResult::Refused(why) => {
-                let meant = self.watched.as_ref().and_then(|it| super::spell_restart(&it.cluster, text));
+                let meant =
+                    self.watched.as_ref().and_then(|it| super::synonyms::spell_restart(&it.cluster, text));
                 let advice = meant.map(|line| format!("; did you mean `{line}`?")).unwrap_or_default();
                 Some(format!("refused: {why}{advice}"))
             }

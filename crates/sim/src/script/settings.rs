@@ -446,6 +446,15 @@ fn choice_name(choices: &[(&str, Setting)], setting: Setting) -> String {
     found.map_or_else(String::new, |(name, _)| (*name).into())
 }
 
+/// Returns the setting that a word names, perhaps with a slip; `None` if it is more likely a key.
+pub fn resembles_setting(word: &str) -> Option<&'static str> {
+    /// Shorter words, such as `lost`, are too often close to a setting by chance.
+    const MIN_MISSPELT_LETTERS: usize = 5;
+    let names: Vec<&str> = SETTINGS.iter().map(|info| info.name).collect();
+    let misspelt = || suggest::nearest(word, &names).filter(|_| word.len() >= MIN_MISSPELT_LETTERS);
+    SettingInfo::named(word).map(|info| info.name).or_else(misspelt)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -102,7 +102,9 @@ pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
     }
     let same = format!("{name} {}", words.join(" "));
     let fits = has_same_arguments(word, name) || word.is("isolate") && rest.len() == 1;
-    if fits && !rest.is_empty() && parse_line(&same).is_ok() {
+    // `Word::name` shortens a long word.
+    let is_whole = !same.contains('…');
+    if fits && is_whole && !rest.is_empty() && parse_line(&same).is_ok() {
         return Some(same);
     }
     let command = || Usage::of(name.as_bytes()).map(|usage| usage.usage);

@@ -274,7 +274,7 @@ fn an_ambiguous_line_gets_a_suggestion() {
     for (typed, advice) in [
         ("run 1,500ms", "1500ms or 1.500ms?"),
         ("set loss=0.2", "20% or 0.2%?"),
-        ("SET user @ada", "\"@ada\""),
+        ("SADD users @ada", "\"@ada\""),
         ("HSET p a 1 color #ff8800", "begins a comment"),
     ] {
         let message = parse_line(typed).unwrap_err().message();

@@ -6,6 +6,7 @@
 //! A hash field is one word, `field:value`, split at the first `:`. If a field's name contains a `:`, the
 //! words are instead an empty word followed by alternating fields and values; this prints as `"a:b":c`.
 
+use core::net::Ipv6Addr;
 use std::fmt;
 
 use super::multi::UNGUARDED;
@@ -307,9 +308,14 @@ impl fmt::Display for Command {
             self,
             Command::Del { .. } | Command::HDel { .. } | Command::SSet { .. } | Command::SDel { .. }
         );
-        let print =
-            |word: &Bytes| if is_list && is_option(word) { text::quoted(word) } else { text::argument(word) };
-        f.write_str(&Vec::from_iter(self.words().iter().map(print)).join(" "))
+        let compares = matches!(self, Command::SetIfValue { .. } | Command::DelEx { .. });
+        let words = self.words();
+        let print = |(nth, word): (usize, &Bytes)| {
+            let is_compared = compares && nth + 1 == words.len();
+            let needs_quotes = is_list && is_option(word) || is_compared && looks_absent(word);
+            if needs_quotes { text::quoted(word) } else { text::argument(word) }
+        };
+        f.write_str(&Vec::from_iter(words.iter().enumerate().map(print)).join(" "))
     }
 }
 
@@ -343,11 +349,27 @@ fn format_field(field: &(Bytes, Bytes)) -> String {
     let is_value = !value.starts_with(b"//") && !value.starts_with(b" ");
     if has_colon(field) {
         format!("{}:{}", text::quoted(name), text::argument(value))
-    } else if is_name && is_value && whole == text::argument(&pair(field)) {
+    } else if is_name && is_value && !is_address(&pair(field)) && whole == text::argument(&pair(field)) {
         whole
     } else {
         format!("{}:{}", text::argument(name), text::quoted(value))
     }
+}
+
+/// Returns whether a word with a colon could be a network address: `10.0.0.1:2379`, `db.example.org:5432` or `fe80::1`.
+pub fn is_address(word: &[u8]) -> bool {
+    let word = String::from_utf8_lossy(word);
+    let before_colon = word.split(':').next().unwrap_or_default();
+    let host = before_colon.rsplit('@').next().unwrap_or_default().trim_end_matches('.');
+    let labels: Vec<&str> = host.split('.').collect();
+    let is_label = |label: &&str| {
+        !label.is_empty() && label.chars().all(|it| it.is_alphanumeric() || it == '-' || it == '_')
+    };
+    let is_number = |label: &&str| label.bytes().all(|byte| byte.is_ascii_digit());
+    let is_version_4 = labels.len() == 4 && labels.iter().all(is_number);
+    let is_host_name = labels.len() > 1 && !labels.last().is_some_and(is_number);
+    let is_version_6 = word.split(['%', '/']).next().unwrap_or_default().parse::<Ipv6Addr>().is_ok();
+    labels.iter().all(is_label) && (is_version_4 || is_host_name) || is_version_6
 }
 
 /// Returns whether a word is an option of some command, here or in Redis. In a list of keys or members, it needs quotes.

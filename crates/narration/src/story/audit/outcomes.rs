@@ -173,10 +173,17 @@ pub(super) fn about_answer(facts: &Facts, request: &Request, slots: &Slots) -> O
     let index = Index(slots.number("index") as u64);
     let are_holders = || slots.names_only("servers", |id| facts.copy_on(id, request).is_some());
     Some(match slots.0.name {
-        "result.ok" | "result.refused" | "result.no_key" | "result.fields" | "result.members"
-        | "result.deleted" | "result.value" | "result.overwritten" | "result.no_field" | "answer.done" => {
-            is_answered
-        }
+        "result.ok"
+        | "result.refused"
+        | "result.no_key"
+        | "result.fields"
+        | "result.members"
+        | "result.deleted"
+        | "result.value"
+        | "result.overwritten"
+        | "result.no_field"
+        | "answer.done"
+        | "result.fields.mixed" => is_answered,
         "story.unchanged" | "fate.unchanged" | "result.unchanged" | "result.unheard.after" => {
             is_saved && has_changed_nothing
         }

@@ -106,7 +106,8 @@ fn the_answer_gives_the_reason_and_names_no_value() {
             "Result: 0; 1. Saved, but one of its conditions didn't hold.",
         ),
         ("HDEL h g", "Nothing changed. There was nothing to delete. The attempt is still entry 4."),
-        ("HSET h f:2", "1 field overwritten. Saved."),
+        ("HSET h f:2", "1 field overwritten: f. Saved."),
+        ("HSET h f:3 n:1", "Fields set: f, n. 1 of them is new. Saved."),
         (
             "MULTI SET lock w2 NX; INCR n EXEC",
             "Result: nil; 1. Saved, but one of its conditions didn't hold.",

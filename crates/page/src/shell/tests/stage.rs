@@ -79,7 +79,7 @@ fn each_type_is_written_and_offers_its_read() {
     let mut model = settled();
     for (write, answer, read, value) in [
         ("SET name Ada", "OK.", "GET name", "Ada"),
-        ("HSET pet kind:cat age:3", "2 new fields.", "HGETALL pet", "age: 3\nkind: cat"),
+        ("HSET pet kind:cat age:3", "2 new fields: age, kind.", "HGETALL pet", "age: 3\nkind: cat"),
         ("SSET likes chess", "1 new member.", "SMEMBERS likes", "\"chess\""),
     ] {
         enter(&mut model, write);
@@ -98,7 +98,7 @@ fn each_type_is_written_and_offers_its_read() {
 fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
     let mut model = settled();
     enter(&mut model, "HSET pet kind:cat");
-    await_reply(&mut model, "HSET pet kind:cat → 1 new field. Saved. [HGETALL pet]");
+    await_reply(&mut model, "HSET pet kind:cat → 1 new field: kind. Saved. [HGETALL pet]");
     for (line, offer) in [("GET pet", "HGETALL pet"), ("name = Sam Lee", "SET name \"Sam Lee\"")] {
         let before = statements(&model);
         enter(&mut model, line);

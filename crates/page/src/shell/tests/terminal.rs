@@ -53,7 +53,7 @@ fn commands_stand_as_typed_with_their_answers_entries_and_servers() {
     enter_all(&mut model, &["", "HGETALL db", ""]);
     let expected = [
         "etcdctl put a 1 OK. Saved. #2 at S1",
-        "hset db host:pg port:5432 2 new fields. Saved. #3 at S1",
+        "hset db host:pg port:5432 2 new fields: host, port. Saved. #3 at S1",
         "HGETALL db @S1 local No such key. at S1",
         "get a 1 at S1",
         "HGETALL db host: pg, port: 5432 at S1",

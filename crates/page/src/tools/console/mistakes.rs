@@ -4,15 +4,13 @@ use crate::model::stage::Mistake;
 use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::settings::SettingInfo;
+use crate::script::statements::StatementInfo;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::{Command, Comparison, Kind, text};
 use crate::tools::console::command;
 use crate::words::language::phrase;
-
-/// The length from which an unknown name after `set` may be a misspelt setting.
-const MIN_MISSPELT_SETTING: usize = 5;
 
 /// A corrected line, and the reason for the correction.
 type Correction = (String, String);
@@ -26,22 +24,25 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake
 fn offer_correction(cluster: &Cluster, line: &str, error: &Error, reason: &str) -> Mistake {
     let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
     let is_setting = rest.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name.trim()).is_some());
+    let key = rest.trim().split([' ', '=', ':']).next().unwrap_or_default();
     let corrections = match first.to_lowercase().as_str() {
         _ if matches!(error.cause, Cause::MissingOption { .. }) => [None, None, None],
         _ if error.cause == Cause::UnquotedNil => [deletion(line, error, reason), None, None],
-        // A wrong value of a setting is no write.
-        "set" if is_setting && first != "SET" => [None, None, None],
-        "set" => [misspelt(line, error, reason), assignment(rest), unquoted(rest)],
-        "hset" => [misspelt(line, error, reason), hash_with_equals(rest), None],
+        // A mistyped setting is no write.
+        "set" if first != "SET" && (is_setting || script::resembles_setting(key).is_some()) => {
+            [misspelt(line, error, reason), setting_without_sign(rest), None]
+        }
+        "set" => [misspelt(line, error, reason), assignment(rest), unquoted(line)],
+        "hset" => [misspelt(line, error, reason), hash_with_equals(line), None],
         _ if rest.trim().eq_ignore_ascii_case("all") => {
             [all_servers(cluster, first), misspelt(line, error, reason), None]
         }
-        _ => [setting(line), assignment(line), misspelt(line, error, reason)],
+        _ if is_statement_or_setting(line) => {
+            [setting(line), misspelt_setting(line), misspelt(line, error, reason)]
+        }
+        _ => [misspelt_setting(line), assignment(line), misspelt(line, error, reason)],
     };
-    // `set x=1` is more likely a write than a misspelt setting, unless its name is long enough to tell.
-    let is_short = first.eq_ignore_ascii_case("set") && error.length < MIN_MISSPELT_SETTING;
-    let corrections = corrections.into_iter().skip(usize::from(is_short)).flatten();
-    let mut corrections = full_width(line).into_iter().chain(corrections);
+    let mut corrections = full_width(line).into_iter().chain(corrections.into_iter().flatten());
     match corrections.find(|(line, _)| command::parse(cluster, line).is_ok()) {
         Some((line, reason)) => Mistake::new(Some(line), reason),
         None => Mistake::new(None, reason.into()),
@@ -105,7 +106,9 @@ pub(crate) fn read_of(kind: Kind, key: &[u8]) -> Command {
 }
 
 /// Corrects `c2：GET x`, as a Chinese keyboard types it. Unicode has a full-width twin of each visible ASCII character.
-fn full_width(line: &str) -> Option<Correction> {
+///
+/// Returns the candidates, of which the first leaves the values as they are.
+fn full_width(line: &str) -> Vec<Correction> {
     let narrow = |letter: char| match letter {
         '！'..='～' => {
             char::from_u32(u32::from(letter) - u32::from('！') + u32::from('!')).unwrap_or(letter)
@@ -114,9 +117,18 @@ fn full_width(line: &str) -> Option<Correction> {
         other => other,
     };
     // From the first Chinese character on, the signs belong to the user's text.
-    let (command, text) = line.split_at(line.find(|letter| !narrow(letter).is_ascii()).unwrap_or(line.len()));
-    let corrected: String = command.chars().map(narrow).chain(text.chars()).collect();
-    (corrected != line).then(|| (corrected, phrase!("mistake.full_width").to_string()))
+    let text_start = line.find(|letter| !narrow(letter).is_ascii()).unwrap_or(line.len());
+    let first_end = line.find(char::is_whitespace).unwrap_or(line.len()).min(text_start);
+    // If even the command's letters are wide, the keyboard has widened the whole line.
+    let has_wide_letters = line[..first_end].contains(|it: char| !it.is_ascii() && it.is_alphanumeric());
+    let mut corrections = Vec::new();
+    for end in [first_end, text_start].into_iter().skip(usize::from(has_wide_letters)) {
+        let corrected: String = line[..end].chars().map(narrow).chain(line[end..].chars()).collect();
+        if corrected != line {
+            corrections.push((corrected, phrase!("mistake.full_width").to_string()));
+        }
+    }
+    corrections
 }
 
 /// Corrects `CAS lock me nil` to `DELEX lock IFEQ me`.
@@ -146,24 +158,55 @@ fn all_servers(cluster: &Cluster, verb: &str) -> Option<Correction> {
     Some((format!("{name} {}", names.join(" ")), phrase!("mistake.all", name = name).to_string()))
 }
 
+/// Returns whether the word before a line's equals sign belongs to the language, and so is no key: `seed=x`, `loss=abc`.
+fn is_statement_or_setting(line: &str) -> bool {
+    let name = line.split('=').next().unwrap_or_default().trim();
+    StatementInfo::named(name).is_some() || script::resembles_setting(name).is_some()
+}
+
 /// Corrects `loss = 10%`.
 fn setting(line: &str) -> Option<Correction> {
     let (name, value) = line.split_once('=')?;
-    Some((format!("set {}={}", name.trim(), value.trim()), phrase!("mistake.setting").to_string()))
+    as_setting(name, value).map(|line| (line, phrase!("mistake.setting").to_string()))
 }
 
-/// Corrects `name = Ada` and `x=1`.
+/// Corrects `latancy=20ms`.
+fn misspelt_setting(line: &str) -> Option<Correction> {
+    let (name, value) = line.split_once('=')?;
+    let error = script::parse_line(&format!("set {}={}", name.trim(), value.trim())).err()?;
+    let Cause::Unknown { what: Vocabulary::Setting, meant: Some(meant) } = error.cause else { return None };
+    as_setting(meant, value).map(|line| (line, phrase!("mistake.setting").to_string()))
+}
+
+/// Corrects the arguments of `set latency 10 ms`.
+fn setting_without_sign(arguments: &str) -> Option<Correction> {
+    let (name, value) = arguments.trim().split_once(' ')?;
+    let name = script::resembles_setting(name.trim_end_matches(':'))?;
+    as_setting(name, value).map(|line| (line, phrase!("mistake.setting_or_key", name = name).to_string()))
+}
+
+/// Returns the line that gives a setting this value; `None` if that line is wrong, or would be read as a write.
+fn as_setting(name: &str, value: &str) -> Option<String> {
+    let line = format!("set {}={}", name.trim(), value.trim());
+    script::parse_line(&line).ok()??.sets().then_some(line)
+}
+
+/// Corrects `name = Ada` and `x=1`, but not a comparison such as `term>=2`.
 fn assignment(line: &str) -> Option<Correction> {
     let (key, value) = line.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
     let reason = if value.contains(' ') { phrase!("mistake.both") } else { phrase!("mistake.assignment") };
-    (!key.contains(' ') && !value.is_empty() && !has_option(value))
-        .then(|| (write(key, value), reason.to_string()))
+    let is_operator = key.ends_with(['<', '>', '!', '+', '-', '*', ':']) || value.starts_with('=');
+    if key.contains(char::is_whitespace) || value.is_empty() || is_operator || has_option(value) {
+        return None;
+    }
+    let write = format!("SET {} {}", print_as_word(key), print_as_word(value));
+    Some((write, reason.to_string()))
 }
 
-/// Corrects the arguments of `SET name Sam Lee`.
-fn unquoted(arguments: &str) -> Option<Correction> {
-    let (key, value) = arguments.trim().split_once(' ')?;
-    (!has_option(value)).then(|| (write(key, value.trim()), phrase!("mistake.quotes").to_string()))
+/// Corrects `SET name Sam Lee`.
+fn unquoted(line: &str) -> Option<Correction> {
+    let line = script::quote_value(line)?;
+    Some((script::parse_typed(&line).ok()?.first()?.to_string(), phrase!("mistake.quotes").to_string()))
 }
 
 /// Returns whether an option or a server follows the first word of a value. It is then meant as such.
@@ -172,15 +215,21 @@ fn has_option(value: &str) -> bool {
     rest.iter().any(|word| word.starts_with('@')) || script::are_options_of_set(&rest)
 }
 
-fn write(key: &str, value: &str) -> String {
-    let bare = |word: &str| text::word(word.trim_matches(['"', '\'', '“', '”', '‘', '’']).as_bytes());
-    format!("SET {} {}", bare(key), bare(value))
+/// Prints a key or a value as one word. Only quotes around the whole text are no part of it.
+fn print_as_word(typed: &str) -> String {
+    if typed.starts_with(['"', '\'', '“', '”', '‘', '’'])
+        && let Ok(Some(Line::Act(Statement::Ask { operation, .. }))) =
+            script::parse_line(&format!("SET k {typed}"))
+        && let Command::Set { value, ttl: None, .. } = &operation.command
+    {
+        return text::argument(value);
+    }
+    text::argument(typed.as_bytes())
 }
 
-/// Corrects the arguments of `HSET pet kind=cat`.
-fn hash_with_equals(arguments: &str) -> Option<Correction> {
-    let fields = arguments.replace(" = ", ":").replace('=', ":");
-    Some((format!("HSET {fields}"), phrase!("mistake.fields").to_string()))
+/// Corrects `HSET pet kind=cat`.
+fn hash_with_equals(line: &str) -> Option<Correction> {
+    Some((script::join_fields(line)?, phrase!("mistake.fields").to_string()))
 }
 
 /// Replaces the word at fault with the one that the parser suggests.
@@ -189,17 +238,58 @@ fn misspelt(line: &str, error: &Error, reason: &str) -> Option<Correction> {
     let before: String = line.chars().take(error.column - 1).collect();
     let after: String = line.chars().skip(error.column - 1 + error.length).collect();
     let corrected = format!("{before}{meant}{after}");
-    match script::parse_line(&corrected).ok()? {
+    match &script::parse_typed(&corrected).ok()?[..] {
+        [Line::Act(Statement::Ask { operation, .. })] if is_about_cluster(&operation.command) => None,
         // Commands of the store are written in capitals everywhere else on the stage.
-        Some(request @ Line::Act(Statement::Ask { .. })) => Some((request.to_string(), reason.into())),
+        [request @ Line::Act(Statement::Ask { .. })] => Some((request.to_string(), reason.into())),
         _ => Some((corrected, reason.into())),
     }
 }
 
+/// Returns whether a write's key names a server or a setting. A slip in its first word then more likely hides a statement.
+fn is_about_cluster(command: &Command) -> bool {
+    let key = String::from_utf8_lossy(command.key());
+    let is_server = key.strip_prefix(['S', 's']).is_some_and(|number| number.parse::<u16>().is_ok());
+    !command.reads_only() && (is_server || script::resembles_setting(&key).is_some())
+}
+
 #[cfg(test)]
 mod tests {
+    use proptest::prelude::*;
+
     use super::*;
     use crate::fixture::cluster;
+    use crate::script::statements::STATEMENTS;
+
+    /// Returns the command that is offered for a line; `None` if the line is valid, or no command is offered.
+    fn find_offered_command(cluster: &Cluster, line: &str) -> Option<Command> {
+        let offer = of_syntax(cluster, line, &command::parse(cluster, line).err()?).offer?;
+        let Line::Act(Statement::Ask { operation, .. }) = script::parse_line(&offer).ok()?? else {
+            return None;
+        };
+        Some(operation.command)
+    }
+
+    #[test]
+    fn a_mistyped_statement_is_never_offered_as_a_write() {
+        let cluster = cluster("timeout S1");
+        for name in STATEMENTS.iter().map(|info| info.name).filter(|name| *name != "set") {
+            for rest in ["=x", " every=5", " down = 3", " S1 loss=x", " x=1 y=2"] {
+                assert_eq!(find_offered_command(&cluster, &format!("{name}{rest}")), None, "{name}{rest}");
+            }
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn an_offered_write_has_the_whole_value(value in r#"[ab]{1,3}( {1,2}[ab=/*():,'-]{1,5}){1,3}[b'=]"#) {
+            let cluster = cluster("timeout S1");
+            let set = Command::Set { key: "k".into(), value: value.clone().into(), ttl: None };
+            prop_assert_eq!(find_offered_command(&cluster, &format!("k = {value}")), Some(set.clone()));
+            let offered = find_offered_command(&cluster, &format!("SET k {value}"));
+            prop_assert!(offered.is_none_or(|it| it == set));
+        }
+    }
 
     #[test]
     fn an_unknown_word_is_explained_by_its_cause_and_not_by_the_parsers_message() {
@@ -255,6 +345,23 @@ mod tests {
             ("SET code 42 TTL soon", None),
             ("set loss=abc", None),
             ("kill S9", None),
+            ("random-faults every=5", None),
+            ("rolling-restart handover=off", None),
+            ("loss=abc", None),
+            ("seed=x", None),
+            ("term>=2", None),
+            ("latancy=20ms", Some("set latency=20ms")),
+            ("set latancy=abc", None),
+            ("set latency 10 ms", Some("set latency=10 ms")),
+            ("set prevote on checkquorum", None),
+            ("sett latency 5ms", None),
+            ("dl S1 S2", None),
+            ("DLE lock IFEQ me", None),
+            ("DLE a; DEL b", Some("DEL a; DEL b")),
+            ("SET \"my key\" a  b", Some("SET \"my key\" \"a  b\"")),
+            ("quote = he said \"hi\"", Some(r#"SET quote "he said \"hi\"""#)),
+            ("HSET h token=abc==", Some("HSET h token:\"abc==\"")),
+            ("c2：SET x Ａ！", Some("c2:SET x Ａ！")),
             ("=", None),
         ];
         assert_eq!(

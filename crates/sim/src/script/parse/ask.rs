@@ -6,12 +6,12 @@ use crate::script::cursor::Cursor;
 use crate::script::error::{Error, Span};
 use crate::script::line::Line;
 use crate::script::meanings::Meanings;
-use crate::script::problem::Problem;
+use crate::script::problem::{MAX_OFFER_LETTERS, Problem};
 use crate::script::text::{self, Word};
 use crate::script::values;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
 use crate::store::command::looks_absent;
-use crate::store::{Bytes, Command, Limits, Usage, text as stored};
+use crate::store::{Bytes, Command, Comparison, Limits, Usage, text as stored};
 
 /// The default client.
 pub(crate) const DEFAULT_CLIENT: ClientId = ClientId(1);
@@ -41,8 +41,7 @@ pub(crate) fn client_command(
 
 /// Parses a command and its `@` suffixes.
 pub fn ask(client: ClientId, words: &[Word], end: Span, limits: Limits) -> Result<Line, Error> {
-    let split = words.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(words.len());
-    let (asked, suffixes) = words.split_at(split);
+    let (asked, suffixes) = words.split_at(find_suffixes(words));
     let command_end = suffixes.first().map_or(end, |word| word.span);
     let command = command(asked, command_end, limits).map_err(|error| {
         let is_value = |word: &&Word| {
@@ -61,6 +60,25 @@ pub fn ask(client: ClientId, words: &[Word], end: Span, limits: Limits) -> Resul
         parse_address(&mut cursor, &mut operation)?;
     }
     Ok(Line::Act(Statement::Ask { client, operation }))
+}
+
+/// Returns the position of the first `@` suffix, or the number of words if there is none. In `SET user @ada`, the word can
+/// only be the value, because it names no server or revision.
+pub(crate) fn find_suffixes(words: &[Word]) -> usize {
+    let is_value = |at: usize| {
+        let is_name = |start: usize| {
+            let before = start.checked_sub(1).map(|before| &words[before]);
+            let begins_command = before.is_none_or(|it| {
+                it.is("multi") || it.is("unguarded") || it.ends_with_unquoted(|letter| letter == ';')
+            });
+            begins_command && words[start].is("set")
+        };
+        let is_revision = |name: &Word| name.unquoted_text().is_some_and(|it| it.parse::<u64>().is_ok());
+        let is_suffix =
+            words[at].split_once(b'@').is_some_and(|(_, it)| values::is_link_end(&it) || is_revision(&it));
+        at.checked_sub(2).is_some_and(is_name) && !is_suffix
+    };
+    (0..words.len()).find(|at| words[*at].starts_with_unquoted(b'@') && !is_value(*at)).unwrap_or(words.len())
 }
 
 /// The usage shown for errors in `@` suffixes.
@@ -129,10 +147,11 @@ fn check_new_value(command: &Command, words: &[Word]) -> Result<(), Error> {
     if word.is_quoted() || !looks_absent(new) || word.meanings() == Meanings::Old {
         return Ok(());
     }
-    let deletion = match expected {
-        Some(old) => format!("DELEX {} IFEQ {}", stored::name(key), stored::name(old)),
-        None => "DELEX key IFEQ value".into(),
-    };
+    let deletion = expected
+        .clone()
+        .map(|old| Command::DelEx { key: key.clone(), comparison: Comparison::Equal(old) }.to_string())
+        .filter(|deletion| deletion.chars().count() <= MAX_OFFER_LETTERS)
+        .unwrap_or_else(|| "DELEX key IFEQ value".into());
     let message = format!(
         "`CAS` never deletes a key; use `{deletion}`, or write {} to store that text",
         stored::quoted(new)

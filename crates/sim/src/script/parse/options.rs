@@ -46,13 +46,13 @@ pub fn are_options_of_set(words: &[&str]) -> bool {
 }
 
 /// Like [`are_options_of_set`], for parsed words. A word in quotes is no option.
-pub(super) fn has_options_of_set(words: &[Word]) -> bool {
+pub(crate) fn has_options_of_set(words: &[Word]) -> bool {
     let texts: Vec<String> = words.iter().map(|word| word.unquoted_text().unwrap_or_default()).collect();
     are_options_of_set(&Vec::from_iter(texts.iter().map(String::as_str)))
 }
 
 /// Returns whether a word is `IFEQ` or `IFNE`.
-pub(super) fn is_comparison(word: &Word) -> bool {
+pub(crate) fn is_comparison(word: &Word) -> bool {
     word.is("ifeq") || word.is("ifne")
 }
 

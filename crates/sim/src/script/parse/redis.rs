@@ -6,10 +6,11 @@ use super::options::{has_options_of_set, is_comparison, is_condition};
 use crate::script::error::{Error, Span};
 use crate::script::meanings::Meanings;
 use crate::script::measures;
-use crate::script::problem::Problem;
-use crate::script::settings::SettingInfo;
+use crate::script::problem::{MAX_OFFER_LETTERS, Problem};
+use crate::script::settings::{SettingInfo, resembles_setting};
 use crate::script::text::Word;
 use crate::store::{duration, text};
+use crate::words::language::phrase;
 
 /// How a Redis command is translated.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -206,12 +207,7 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
             }
             None if compares && option.is("get") => gets = true,
             None if !has_options_of_set(options) => {
-                let words = std::iter::once(value).chain(options).map(Word::value);
-                let whole = text::quoted(&words.collect::<Vec<_>>().join(&b' '));
-                return Some(Err(option.error(Problem::UnquotedValue {
-                    word: option.name(),
-                    corrected: format!("{} {}", key.name(), text::cut(&whole, 60)),
-                })));
+                return Some(Err(option.error(describe_further_words(first, key, value, options))));
             }
             _ => return None,
         }
@@ -221,6 +217,21 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
     set.extend_from_slice(condition.unwrap_or_default());
     let get = gets.then(|| vec![typed("GET"), key.clone()]);
     Some(Ok(multi(first, get.into_iter().chain([set]))))
+}
+
+/// Explains a `SET` whose value is followed by words that aren't options. There must be at least one.
+fn describe_further_words(first: &Word, key: &Word, value: &Word, further: &[Word]) -> Problem {
+    // `set latency 10 ms` is a mistyped setting, and no write.
+    let setting = key.unquoted_text().and_then(|name| resembles_setting(name.trim_end_matches(':')));
+    if let Some(name) = setting.filter(|_| first.bytes() != b"SET") {
+        return Problem::TwoReadings(phrase!("mistake.setting_or_key", name = name));
+    }
+    let whole = value.up_to(&further[further.len() - 1]).bytes();
+    let corrected = format!("{} {}", text::argument(&key.value()), text::quoted(&whole));
+    // Words that a translation has made up aren't in the line.
+    let is_usable = !whole.is_empty() && corrected.chars().count() <= MAX_OFFER_LETTERS;
+    let corrected = if is_usable { corrected } else { "key \"two words\"".into() };
+    Problem::UnquotedValue { word: further[0].name(), corrected }
 }
 
 /// Normalizes a duration. A bare number gets `unit`.

@@ -4,7 +4,9 @@
 
 use super::{PastedLine, Problem, etcdctl, first_word, greetings};
 use crate::script::parse::{parse_line, without_backticks};
-use crate::script::readings::punctuation::{ends_command, find_words_to_split, is_option, split_commands};
+use crate::script::readings::punctuation::{
+    ends_command, find_literal_values, find_words_to_split, is_option, split_commands,
+};
 use crate::script::readings::remarks;
 use crate::script::readings::spans::{end_of, sources, split_at_column};
 use crate::script::readings::{self, Source, request_words};
@@ -70,7 +72,11 @@ pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
         if let Some(prefix) = find_deleted_prefix(line, &words) {
             return Err(Problem { deleted_prefix: Some(prefix), ..Problem::new(phrase!("paste.flush")) });
         }
-        if let Some(option) = sources(line, &words).into_iter().find(|typed| is_option(typed)) {
+        let values = find_literal_values(&words);
+        let mut typed = words.iter().zip(sources(line, &words));
+        if let Some((_, option)) =
+            typed.find(|(word, it)| is_option(it) && !values.contains(&word.span.column))
+        {
             return Err(etcdctl::refuse_options(line, &words, option));
         }
     }

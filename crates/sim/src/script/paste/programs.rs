@@ -3,6 +3,7 @@
 use super::shell::{self, ShellWord};
 use super::{Problem, ambiguity, first_word, greetings, is_store_command, shorten};
 use crate::script::readings::remarks::{self, Closers};
+use crate::script::readings::values;
 use crate::script::text;
 use crate::words::join_sentences;
 use crate::words::language::phrase;
@@ -125,8 +126,12 @@ fn is_option(word: &ShellWord) -> bool {
 
 /// Refuses a word that ends the command, because it begins a remark, a pipe or a redirection. `kept` are the words before.
 fn check_end(word: &ShellWord, arguments: &str, kept: &[String]) -> Result<(), Problem> {
-    if let Some(start) =
-        remarks::find_start(word.typed, Closers::in_line(arguments)).filter(|_| word.typed != "-")
+    let remark = remarks::find_start(word.typed, Closers::in_line(arguments)).filter(|_| word.typed != "-");
+    // A remark within a word, or in the place of a value, is left to the checks that know the whole command.
+    let name = kept.first().and_then(|name| text::words(name).ok()?.pop());
+    let is_value = name.as_ref().and_then(values::find_position) == Some(kept.len());
+    if let Some(start) = remark.filter(|start| remarks::is_between_words(word.typed, *start))
+        && (start > 0 || !is_value)
     {
         let (value, remark) = word.typed.split_at(start);
         return Err(Problem::new(remarks::describe(remark))

@@ -1,6 +1,9 @@
 //! Finds the semicolons, commas, quotes and signs of a shell that would end up in a key or a value.
 
+use std::collections::BTreeSet;
+
 use super::spans::{end_of, replace, shorten, sources, split_at_column};
+use super::values::{self, quote_value};
 use super::{Ambiguity, is_store_command, request_words};
 use crate::script::line::Line;
 use crate::script::parse::parse_lines;
@@ -65,30 +68,48 @@ fn find_separator(word: &Word, is_last: bool) -> Option<usize> {
 /// Refuses a store command with punctuation that would be stored. `words` begins with the command's name.
 pub(super) fn check(line: &str, words: &[Word]) -> Result<(), Ambiguity> {
     // The parser refuses a second value for these, and the page then offers to put both in quotes.
-    let has_one_value = words[0].is("set") || words[0].is("put");
+    let has_one_value = values::is_set(&words[0]);
     let arguments = &words[1..];
+    let certain = find_literal_values(words);
     for (nth, (word, typed)) in arguments.iter().zip(sources(line, arguments)).enumerate() {
         let is_last = nth + 1 == arguments.len();
-        if is_option(typed) {
+        let is_value = certain.contains(&word.span.column);
+        if is_option(typed) && !is_value {
             return Err(Ambiguity::new(phrase!("paste.option", word = shorten(typed))));
         }
-        if SIGNS.contains(&typed) && !is_last || typed.starts_with("<<") {
+        if (SIGNS.contains(&typed) && !is_last || typed.starts_with("<<")) && !is_value {
             let ambiguity = Ambiguity::new(phrase!("paste.sign", word = shorten(typed)));
             let as_in_shell = match typed {
-                "&&" => replace(line, word, word, ";"),
-                _ => split_at_column(line, word.span.column).0.trim_end().into(),
+                "&&" => Some(replace(line, word, word, ";")),
+                // In `SET rule a > b`, that would be a part of the value.
+                _ if has_one_value => None,
+                _ => Some(split_at_column(line, word.span.column).0.trim_end().into()),
             };
-            return Err(ambiguity.offering(as_in_shell).offering(quote(line, word)));
+            let in_quotes = quote_value(line).unwrap_or_else(|| quote(line, word));
+            return Err(as_in_shell.into_iter().chain([in_quotes]).fold(ambiguity, Ambiguity::offering));
         }
         if has_comma(word) && !is_last && (nth == 0 || !has_one_value) {
             return Err(refuse_commas(line, arguments));
         }
         if has_stray_quotes(typed, word) {
-            let inner = quoted(typed.trim_matches(['"', '\'']).as_bytes());
-            return Err(Ambiguity::new(phrase!("paste.quotes")).offering(replace(line, word, word, &inner)));
+            let mended = replace(line, word, word, &escape_inner_quotes(typed, word));
+            return Err(Ambiguity::new(phrase!("paste.quotes")).offering(mended));
         }
     }
     Ok(())
+}
+
+/// Returns the columns of the values that may look like an option or a shell's sign. `put` has none, because etcdctl reads
+/// a missing value from its input: `put key --lease=1`.
+pub(in crate::script) fn find_literal_values(words: &[Word]) -> BTreeSet<usize> {
+    if words[0].is("put") { BTreeSet::new() } else { values::find_certain(words) }
+}
+
+/// Quotes a word whose quotes close early. It loses only the pair around it, if it has one.
+fn escape_inner_quotes(typed: &str, word: &Word) -> String {
+    let (typed, end) = typed.split_at(typed.len() - usize::from(ends_command(word)));
+    let inner = ['"', '\''].iter().find_map(|mark| typed.strip_prefix(*mark)?.strip_suffix(*mark));
+    quoted(inner.unwrap_or(typed).as_bytes()) + end
 }
 
 fn has_comma(word: &Word) -> bool {

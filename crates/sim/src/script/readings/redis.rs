@@ -4,14 +4,16 @@
 
 use std::collections::BTreeSet;
 
-use super::Ambiguity;
 use super::spans::{replace, source, sources};
+use super::{Ambiguity, Source};
 use crate::script::text::Word;
+use crate::store::command::is_address;
 use crate::store::text::{quoted, word};
 use crate::words::language::phrase;
 
-/// Refuses a command with two readings. `is_for_redis` says that it came with `redis-cli` or with that program's prompt.
-pub(super) fn check(line: &str, command: &[Word], is_for_redis: bool) -> Result<(), Ambiguity> {
+/// Refuses a command with two readings.
+pub(super) fn check(line: &str, command: &[Word], origin: Source) -> Result<(), Ambiguity> {
+    let is_for_redis = origin == Source::Redis;
     match command {
         [name, pattern] if name.is("keys") => {
             check_pattern(line, name, pattern, pattern)?;
@@ -28,7 +30,7 @@ pub(super) fn check(line: &str, command: &[Word], is_for_redis: bool) -> Result<
             require_star(line, name, pattern, last)
         }
         [name, _, fields @ ..] if name.is("hset") || name.is("hmset") => {
-            check_fields(line, fields, is_for_redis || name.is("hmset"))
+            check_fields(line, fields, if name.is("hmset") { Source::Redis } else { origin })
         }
         _ => Ok(()),
     }
@@ -67,7 +69,7 @@ fn require_star(line: &str, name: &Word, pattern: &Word, last: &Word) -> Result<
 }
 
 /// Refuses `HSET links page:1 http://a.b`. Here each word would be a field with its value, and in Redis they alternate.
-fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Ambiguity> {
+fn check_fields(line: &str, words: &[Word], origin: Source) -> Result<(), Ambiguity> {
     let values: Vec<Vec<u8>> = words.iter().map(Word::value).collect();
     let pairs: Option<Vec<_>> = values.iter().map(|value| split_at_colon(value)).collect();
     let (Some(pairs), Some(first), Some(last)) = (pairs, words.first(), words.last()) else { return Ok(()) };
@@ -86,7 +88,9 @@ fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Am
     };
     // Nobody sets a field twice, as `db:host db:5432` would.
     let repeats_field = BTreeSet::from_iter(pairs.iter().map(|(field, _)| field)).len() < pairs.len();
-    if !(is_for_redis || pairs.iter().any(is_whole) || is_even && (has_own_quotes || repeats_field)) {
+    let has_address = origin != Source::Lesson && values.iter().any(|value| is_address(value));
+    let may_alternate = is_even && (has_own_quotes || repeats_field || has_address);
+    if !(origin == Source::Redis || pairs.iter().any(is_whole) || may_alternate) {
         return Ok(());
     }
     let mut ambiguity = Ambiguity::new(phrase!("paste.fields"));

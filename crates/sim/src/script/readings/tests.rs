@@ -96,6 +96,110 @@ fn punctuation_is_not_stored_unasked() {
 }
 
 #[test]
+fn a_pattern_or_nil_is_not_taken_for_text() {
+    assert_refused("DEL user:*", &["KEYS user:*", "DEL \"user:*\""]);
+    assert_refused("c2: unlink a b* c*", &["c2: unlink a \"b*\" \"c*\""]);
+    assert_refused("MULTI HDEL h *; GET a EXEC", &["MULTI HDEL h \"*\"; GET a EXEC"]);
+    assert_refused("EXPIRE user:* 5s", &["KEYS user:*", "EXPIRE \"user:*\" 5s"]);
+    assert_refused("SET z me IFEQ nil", &["SET z me NX", "SET z me IFEQ \"nil\""]);
+    assert_refused("SET z me ifne NIL EX 5", &["SET z me XX EX 5", "SET z me ifne \"NIL\" EX 5"]);
+    assert_refused("DELEX z IFNE nil", &["DEL z", "DELEX z IFNE \"nil\""]);
+    assert_refused("DELEX z IFEQ nil", &["DELEX z IFEQ \"nil\""]);
+}
+
+#[test]
+fn an_address_is_not_taken_for_a_field_and_its_value() {
+    assert_refused(
+        "HSET e node:1 10.0.0.1:2379",
+        &[r#"HSET e "node:1":"10.0.0.1:2379""#, r#"HSET e node:"1" "10.0.0.1":"2379""#],
+    );
+    for address in ["db.example.org:5432", "ada@db.org:22", "fe80::1"] {
+        assert_eq!(parse_typed(&format!("HSET e {address} up:1")).unwrap_err().cause, Cause::TwoReadings);
+        assert!(parse_typed(&format!("HSET e {address}")).is_ok(), "{address}");
+    }
+    assert!(parse_typed("HSET e host:db.example.org 1.5:x").is_ok());
+}
+
+/// Returns the value that a line sets.
+fn find_value(line: &str) -> Vec<u8> {
+    match &parse_typed(line).expect(line)[..] {
+        [Line::Act(Statement::Ask { operation, .. })] => operation.command.parts()[0].words()[2].clone(),
+        other => panic!("{line}: {other:?}"),
+    }
+}
+
+#[test]
+fn a_value_of_one_word_is_accepted_everywhere() {
+    let values = [
+        "abc//def==",
+        "/var/*/log/*.txt",
+        "(555)123-4567",
+        "(draft)",
+        "//a.b",
+        "--force",
+        "<<x",
+        "->x",
+        "-",
+        ">",
+        "@ada",
+        "'90s",
+        "[a",
+        "nil",
+    ];
+    for value in values {
+        for line in [format!("SET k {value}"), format!("c2: set k {value} @S1")] {
+            assert_eq!(find_value(&line), value.as_bytes());
+            assert!(Script::parse(&line).is_ok(), "{line}");
+        }
+        let pasted = paste::read(&format!("GET k\nSET k {value}")).expect(value);
+        assert_eq!(find_value(&pasted.lines[1].text), value.as_bytes());
+        for line in [format!("SET k {value} NX EX 5"), format!("MULTI SET k {value}; GET k EXEC")] {
+            assert_eq!(find_value(&line), value.as_bytes());
+        }
+    }
+    assert_eq!(find_value(&paste::read("redis-cli SET k abc//def==").unwrap().lines[0].text), b"abc//def==");
+    assert!(paste::read("etcdctl put k --lease=1").is_err() && parse_typed("SET k @S1").is_err());
+}
+
+#[test]
+fn no_offer_has_only_a_part_of_a_value() {
+    assert_refused("SADD s abc//def", &["SADD s \"abc//def\""]);
+    assert_refused("DEL /var/*/log/*.txt", &["DEL \"/var/*/log/*.txt\""]);
+    assert_refused(r#"SET k "say "hi"""#, &[r#"SET k "say \"hi\"""#]);
+    assert_eq!(paste::read("SET k 1 EX 5 (brief)").unwrap_err().offers, ["SET k 1 EX 5"]);
+    for length in [100, 1_000] {
+        let long = "a".repeat(length);
+        for line in [format!("SET k {long} b"), format!("SET k {long};"), format!("CAS k {long} nil")] {
+            let message = parse_typed(&line).unwrap_err().message();
+            assert!(message.contains(&long) || !message.contains("aaa"), "{message}");
+        }
+    }
+    assert!(!parse_typed("set latency 10 ms").unwrap_err().message().contains("SET"));
+}
+
+proptest! {
+    /// The values have no sign that begins a comment after a space, where dropping the rest is a reading.
+    #[test]
+    fn no_offer_drops_or_changes_a_value(
+        words in prop::collection::vec(r"[ab]{1,2}(//|/\*|\*/|=|,|\(|\)|-){0,3}[ab]?|\([ab]{1,2}\)|[-:%>|]|--", 1..5),
+        space in " {1,2}",
+    ) {
+        let value = words.join(&space);
+        let line = format!("SET k {value}");
+        let offers = paste::read(&line).map_or_else(|problem| problem.offers, |_| Vec::new());
+        let message = parse_typed(&line).err().map(|error| error.message()).unwrap_or_default();
+        let named = message.split('`').filter(|part| part.starts_with("SET k "));
+        for offer in offers.iter().map(String::as_str).chain(named) {
+            prop_assert_eq!(find_value(offer), value.as_bytes(), "{}", offer);
+        }
+        prop_assert_eq!(message.is_empty(), words.len() == 1, "{}", line);
+        for offer in paste::read(&format!("SADD k a{}", words[0])).err().iter().flat_map(|it| &it.offers) {
+            prop_assert_eq!(find_value(offer), format!("a{}", words[0]).into_bytes());
+        }
+    }
+}
+
+#[test]
 fn only_a_script_takes_a_word_with_a_hash_sign_for_a_comment() {
     let error = parse_typed("SADD tags a #b").unwrap_err();
     assert!(error.message().contains("`SADD tags a \"#b\"` or `SADD tags a`"), "{}", error.message());
@@ -163,9 +267,10 @@ proptest! {
 fn a_printed_command_has_one_reading_whatever_its_words() {
     let words = [
         "a", "IFEQ", "nx", "TTL", "px", "EXPIRE", "30s", "latency", "-", ":", "--", "--x", "//x", "a//b",
-        "a*", "[", "a,", "a;", "9:30", "h://x", "a b:c", "a: b", "{a:1}", "#", "EXEC",
+        "a*", "[", "a,", "a;", "9:30", "h://x", "a b:c", "a: b", "{a:1}", "#", "EXEC", "nil", "@a", "db.org",
+        "db.org:1", "fe80", ":1",
     ];
-    for name in ["DEL", "SSET", "HSET", "HDEL", "SET", "KEYS", "CAS"] {
+    for name in ["DEL", "SSET", "HSET", "HDEL", "SET", "KEYS", "CAS", "DELEX"] {
         for (first, second) in words.iter().flat_map(|first| words.map(|second| (*first, second))) {
             for arguments in
                 [&[first][..], &[first, second], &["k", first, second], &["k", "f", "v", first, second]]
