@@ -19,6 +19,10 @@ const CHAR_NICHE_VALUES: std::ops::Range<u32> = 0x11_0000..0x11_0008;
 /// pointer.
 const MAX_DATA_ADDRESS: u32 = 1 << 24;
 
+/// The greatest distance between an address that the linker wrote and one that wasm-opt derives from it, as by adding a
+/// field's offset. A constant that lies deeper in a large object is a plain number, such as 1,600,000 microseconds.
+const MAX_DERIVED_OFFSET: u32 = 1024;
+
 /// A data segment: bytes and their address.
 pub struct Chunk {
     pub at: u32,
@@ -107,9 +111,18 @@ impl ReachableObjects<'_> {
     /// Marks the objects that a constant may point to, whether the linker wrote it or wasm-opt derived it.
     fn mark_from_constant(&mut self, number: u32) {
         let known = self.linked.code_pointers.get(&number).into_iter().flatten().cloned();
-        let likely = self.linked.object_at(number).filter(|_| !CHAR_NICHE_VALUES.contains(&number));
+        let likely = self.linked.object_at(number).filter(|object| self.may_be_derived(number, object));
         let objects: Vec<Object> = known.chain(likely).collect();
         objects.into_iter().for_each(|object| self.mark_reachable(object));
+    }
+
+    /// Returns whether a number within an object is near the object's start, or near an address in the linker's code.
+    fn may_be_derived(&self, number: u32, object: &Object) -> bool {
+        let near = number.saturating_sub(MAX_DERIVED_OFFSET)..=number.saturating_add(MAX_DERIVED_OFFSET);
+        let mut pointers = self.linked.code_pointers.range(near.clone());
+        let is_near = near.contains(&object.start)
+            || pointers.any(|(_, targets)| targets.iter().any(|it| object.contains(&it.start)));
+        is_near && !CHAR_NICHE_VALUES.contains(&number)
     }
 
     fn mark_reachable(&mut self, object: Object) {

@@ -120,6 +120,24 @@ fn data_goes_to_the_first_part_that_reaches_it() {
 }
 
 #[test]
+fn a_plain_number_deep_in_a_large_object_is_no_address() {
+    let count_first_bytes = |number, pointer| {
+        let bytes = module_with_data(&[&[I::I32Const(number), I::End]], &[7; 9000]);
+        let object = 100..9100;
+        let linked = LinkerInfo {
+            objects: [(100, object.clone())].into(),
+            code_pointers: [(pointer, vec![object])].into(),
+            ..LinkerInfo::default()
+        };
+        let data = divide(&SourceModule::read(&bytes).unwrap(), &[&[0], &[]], &linked).unwrap();
+        data[0].iter().map(|chunk| chunk.bytes.len()).sum::<usize>()
+    };
+    assert_eq!(count_first_bytes(5000, 100), 0);
+    assert_eq!(count_first_bytes(5000, 4992), 9000, "a field after an address that the linker wrote");
+    assert_eq!(count_first_bytes(108, 8000), 9000, "a field at the object's start");
+}
+
+#[test]
 fn pointers_within_data_are_followed() {
     let bytes = module(&[I::I32Const(100), I::End]);
     let whole = SourceModule::read(&bytes).unwrap();
