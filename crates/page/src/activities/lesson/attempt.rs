@@ -1,6 +1,6 @@
 //! Keeps a learner's attempt at a task while they are elsewhere, and brings it back.
 //!
-//! Whatever replaces a task's run calls [`keep`] first. A task that opens goes on from its kept attempt, except in front of
+//! Whatever replaces a task's run calls `keep` first. A task that opens goes on from its kept attempt, except in front of
 //! a class. The tab stores the attempts over a reload.
 
 use std::rc::Rc;
