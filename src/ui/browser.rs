@@ -74,9 +74,9 @@ const EXAMPLE_KEY: &str = "example";
 const DAILY_KEY: &str = "daily";
 const PANES_KEY: &str = "panes";
 const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
-const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
+pub(crate) const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
 
-fn window() -> Window {
+pub(crate) fn window() -> Window {
     web_sys::window().expect("the page has a window")
 }
 

@@ -19,7 +19,7 @@ const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english
 const EXCEPTIONS: &str = include_str!("english_in_code.txt");
 
 /// The literals that only look like texts: keys, commands and CSS.
-const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|like etcd|ReadIndex|ClipboardItem|From |Thumbs\.db|blocks 500ms|latency=.*|link S1 .*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|flap|heal|help|kill|link|partition|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
+const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|like etcd|ReadIndex|ClipboardItem|From |Thumbs\.db|blocks 500ms|latency=.*|link S1 .*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|flap|heal|help|kill|link|partition|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored (conf|undecided)|is-slide |(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 /// Lists the Rust files in a folder and its subfolders.
 fn files(folder: &Path) -> Vec<PathBuf> {

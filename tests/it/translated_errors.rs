@@ -108,7 +108,10 @@ fn released_phrases_keep_their_keys_and_their_english() {
     let released = RELEASED.lines().filter_map(|line| line.split_once(" = "));
     let changed = released.filter(|(key, text)| !english.contains(&(key.to_string(), text.to_string())));
     // A translation is dropped if its English changes.
-    assert_eq!(Vec::from_iter(changed.map(|(key, _)| key)), [&["message.deleted"][..], &RETIRED].concat());
+    assert_eq!(
+        Vec::from_iter(changed.map(|(key, _)| key)),
+        [&["message.deleted", "message.new_leader"][..], &RETIRED].concat()
+    );
 }
 
 #[test]

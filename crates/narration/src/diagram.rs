@@ -31,8 +31,7 @@ pub mod svg;
 mod tests;
 
 pub use export::{Drawing, Refusal, Request, draw_events, export};
-pub(crate) use figure::Area;
-pub use figure::{ArrowKind, Caption, Figure, Flight, Line, Look, Mark, Standing, Tone};
+pub use figure::{Area, ArrowKind, Caption, Figure, Flight, Line, Look, Mark, Standing, Tone};
 pub use layout::Layout;
 pub use places::{Entry, Place, Target};
 pub use sheet::{POINTER_LENGTH, Sheet};

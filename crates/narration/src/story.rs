@@ -34,6 +34,7 @@ mod narration;
 mod news;
 mod next;
 mod outsiders;
+pub mod pointing;
 mod portrait;
 mod scene;
 pub mod second_line;

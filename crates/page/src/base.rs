@@ -3,6 +3,7 @@
 pub mod clients;
 pub mod clock;
 pub mod direction;
+pub mod emphasis;
 pub mod history_offset;
 pub mod ids;
 pub mod label;

@@ -61,6 +61,27 @@ pub struct Scale {
     /// Whether the layout reserves room at each server for the label with its role, such as "Leader". Otherwise labels
     /// are placed wherever there is room.
     pub roles: bool,
+    /// Whether it is a slide's, which has no text smaller than [`MIN_SLIDE_FONT`].
+    pub is_slide: bool,
+}
+
+/// Where the ring is shown, which decides the sizes of its discs and texts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Venue {
+    /// On the reader's own screen.
+    #[default]
+    Screen,
+    /// In the presenter view, among the page's other parts.
+    Projector,
+    /// On a slide, whose subject fills its box.
+    Slide,
+}
+
+impl Venue {
+    /// Returns the venue of a ring that isn't on a slide.
+    pub(crate) fn of(is_presented: bool) -> Venue {
+        if is_presented { Venue::Projector } else { Venue::Screen }
+    }
 }
 
 /// The positions of all servers and clients.
@@ -145,19 +166,24 @@ const MIN_SCALE_WITH_ROLES: f64 = 0.65;
 const MIN_RADIUS: f64 = 20.0;
 /// The smallest font size of labels in the presenter view.
 pub(crate) const PRESENTED_FONT: f64 = 20.0;
+/// The smallest font size of any text, and of any text on a slide.
+const MIN_FONT: f64 = 12.0;
+pub const MIN_SLIDE_FONT: f64 = 18.0;
+/// The smallest font size of a slide's labels. Their smaller lines then have [`MIN_SLIDE_FONT`].
+const SLIDE_FONT: f64 = 21.0;
 /// The size of a client's tag.
 pub const TAG_SIZE: Size = Size { width: 34.0, height: 22.0 };
 
 impl Scale {
     /// Returns the largest scale at which this many servers fit into the box.
     pub fn of(size: Size, servers: usize, present: bool) -> Scale {
-        Scale::for_text(size, servers, present, 1.0)
+        Scale::for_text(size, servers, Venue::of(present), 1.0)
     }
 
     /// Like [`Scale::of`], with the labels of the presenter view enlarged by the factor `text_scale`.
-    fn for_text(size: Size, servers: usize, present: bool, text_scale: f64) -> Scale {
+    fn for_text(size: Size, servers: usize, venue: Venue, text_scale: f64) -> Scale {
         let sizes = || (0..=19).map(|step| 1.0 - f64::from(step) * 0.04);
-        let scale = |by: f64| Scale::shrunk(size, servers, present, text_scale, by);
+        let scale = |by: f64| Scale::shrunk(size, servers, venue, text_scale, by);
         let is_roomy = |scale: &Scale| ellipse::discs_fit(size, *scale, servers);
         let is_named =
             |scale: &Scale| scale.roles && (servers <= 5 || ellipse::labels_fit(size, *scale, servers));
@@ -167,20 +193,25 @@ impl Scale {
         named.or_else(|| without().find(is_roomy)).unwrap_or_else(|| Scale { roles: false, ..scale(0.2) })
     }
 
-    fn shrunk(size: Size, servers: usize, present: bool, text_scale: f64, by: f64) -> Scale {
+    fn shrunk(size: Size, servers: usize, venue: Venue, text_scale: f64, by: f64) -> Scale {
         // The servers' names grow with the text size too, but half as much, which leaves room for the labels.
-        let share = if present { 0.045 * (1.0 + text_scale) } else { 0.095 };
-        let radius = (size.height.min(size.width * 0.74) * share).clamp(21.0, 84.0) * by;
-        let min_font = match (present, size.width < MIN_LAPTOP_WIDTH) {
-            (_, true) => 13.0,
-            (true, false) => PRESENTED_FONT * text_scale,
-            (false, false) => 14.0,
-        };
-        let font = (radius * 0.36).max(min_font).round();
+        let room = size.height.min(size.width * 0.74);
+        let radius = match venue {
+            Venue::Screen => (room * 0.095).clamp(21.0, 84.0),
+            Venue::Projector => (room * 0.045 * (1.0 + text_scale)).clamp(21.0, 84.0),
+            Venue::Slide => (size.height.min(size.width * 0.84) * 0.06 * (1.0 + text_scale)).max(30.0),
+        } * by;
+        let font = match venue {
+            Venue::Slide => (radius * 0.41).max(SLIDE_FONT * text_scale),
+            Venue::Screen | Venue::Projector if size.width < MIN_LAPTOP_WIDTH => (radius * 0.36).max(13.0),
+            Venue::Projector => (radius * 0.36).max(PRESENTED_FONT * text_scale),
+            Venue::Screen => (radius * 0.36).max(14.0),
+        }
+        .round();
         let beside =
             size.width > (MIN_WIDTH_FOR_SIDE_LABELS * font).max(MIN_ASPECT_FOR_SIDE_LABELS * size.height);
         let roles = servers <= if beside { MAX_SERVERS_WITH_ROLES } else { 5 };
-        Scale { radius, font, k: 1.0, beside, roles }.with_radius(radius)
+        Scale { radius, font, k: 1.0, beside, roles, is_slide: venue == Venue::Slide }.with_radius(radius)
     }
 
     /// Returns this scale for discs of another size. Lines grow more slowly than large discs do.
@@ -189,7 +220,22 @@ impl Scale {
         Scale { radius, k: ratio.min(0.6 + 0.4 * ratio), ..self }
     }
 
-    /// Returns the radius of the shaded area around each server of a partition group.
+    /// Returns the smallest font size that any text may have.
+    pub(crate) fn min_font(self) -> f64 {
+        if self.is_slide { MIN_SLIDE_FONT } else { MIN_FONT }
+    }
+
+    /// Returns the factor `k` for a mark that has the smallest type at scale 1. On a slide, it grows until that is readable.
+    pub(crate) fn raise_for_text(self, k: f64) -> f64 {
+        if self.is_slide { k.max(MIN_SLIDE_FONT / MIN_FONT) } else { k }
+    }
+
+    /// Returns the factor for a client's tag.
+    pub(crate) fn tag_scale(self) -> f64 {
+        self.raise_for_text(self.k.max(1.0))
+    }
+
+    /// Returns how far the area of a group of servers reaches around each of them.
     pub(crate) fn floor_radius(self) -> f64 {
         self.radius * TIMER_RADIUS + 8.0 * self.k
     }
@@ -198,7 +244,7 @@ impl Scale {
     fn gap(self, party: Party) -> f64 {
         match party {
             Party::Server(_) => self.radius * 1.45,
-            Party::Client(_) => TAG_SIZE.width * self.k.max(1.0) * 0.7,
+            Party::Client(_) => TAG_SIZE.width * self.tag_scale() * 0.7,
         }
     }
 
@@ -244,8 +290,9 @@ impl Plan {
 
     /// Returns the box around the client's tag at `at`, including the room for the client's command and answer.
     fn tag_box(&self, at: Point) -> Rect {
-        let (Scale { font, k, beside, .. }, is_below) = (self.scale, at.y > self.size.height / 2.0);
-        let tag = Size { width: TAG_SIZE.width * k.max(1.0), height: TAG_SIZE.height * k.max(1.0) };
+        let (Scale { font, beside, .. }, is_below) = (self.scale, at.y > self.size.height / 2.0);
+        let k = self.scale.tag_scale();
+        let tag = Size { width: TAG_SIZE.width * k, height: TAG_SIZE.height * k };
         let words = match (self.worded, beside || is_below) {
             (false, _) => Size::default(),
             (true, true) => Size { width: font * if beside { 10.0 } else { 4.5 }, height: 2.3 * font },
@@ -275,6 +322,13 @@ impl Plan {
         Some(self.link(from, to)?.trimmed(self.scale.gap(from), self.scale.gap(to)))
     }
 
+    /// Returns the part of a link that is drawn. It ends outside the servers' timers.
+    pub(crate) fn line(&self, from: Party, to: Party) -> Option<Lane> {
+        let edge = self.scale.radius * TIMER_RADIUS + 2.0 * self.scale.k;
+        let gap = |party| if matches!(party, Party::Server(_)) { edge } else { 0.0 };
+        Some(self.link(from, to)?.trimmed(gap(from), gap(to)))
+    }
+
     /// Returns the path of a link, from centre to centre.
     pub fn link(&self, from: Party, to: Party) -> Option<Lane> {
         let link = Lane::new(self.at(from)?, self.at(to)?, 0.0, 0.0, 0.0);
@@ -289,7 +343,7 @@ impl Plan {
 /// Returns the position of the client with this number. Clients fill the corners first, then move inwards. The order
 /// of the corners keeps them clear of the servers' labels.
 fn client_position(size: Size, scale: Scale, worded: bool, number: usize) -> Point {
-    let k = scale.k.max(1.0);
+    let k = scale.tag_scale();
     let right = number % 2 == 1;
     let (below, row) = match worded {
         true => (number / 2 % 2 == 1, number / 4),

@@ -58,8 +58,9 @@ impl OutlineIcon {
     pub const PENCIL: OutlineIcon = OutlineIcon("M4 20l1-4.5L16.5 4l3.5 3.5L8.5 19zM14 6.5l3.5 3.5");
     pub const BOLT: OutlineIcon = OutlineIcon("M13 2.5L5 13.5h6l-1 8 8-11h-6z");
     pub const POWER: OutlineIcon = OutlineIcon("M12 3v9M7.5 6a8 8 0 1 0 9 0");
-    pub const WALL: OutlineIcon =
-        OutlineIcon("M3 5h18v14H3zM3 9.7h18M3 14.3h18M12 5v4.7M7.5 9.7v4.6M16.5 9.7v4.6M12 14.3V19");
+    pub const WALL: OutlineIcon = OutlineIcon(
+        "M12 3v3.5M12 10.2v3.6M12 17.5V21M2 12a2.7 2.7 0 1 0 5.4 0a2.7 2.7 0 1 0-5.4 0M16.6 12a2.7 2.7 0 1 0 5.4 0a2.7 2.7 0 1 0-5.4 0",
+    );
     pub const JOINED: OutlineIcon = OutlineIcon("M3 12h18M8 8v8M16 8v8");
     pub const WARNING: OutlineIcon = OutlineIcon("M12 3.5L22 20H2zM12 10v4M12 17v.1");
     pub const QUESTION: OutlineIcon =

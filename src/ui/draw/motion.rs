@@ -40,6 +40,8 @@ extern "C" {
     fn set_iterations(this: &Timing, times: f64);
     #[wasm_bindgen(method, setter)]
     fn set_fill(this: &Timing, mode: &str);
+    #[wasm_bindgen(method, setter)]
+    fn set_easing(this: &Timing, curve: &str);
 }
 
 /// The moment to display.
@@ -264,6 +266,21 @@ impl Animation {
         }
         frames
     }
+}
+
+/// Eases a style of an element through some `values`, once. Afterwards the element has its own style again.
+pub(crate) fn ease_once(element: &Element, property: &str, values: &[&str], milliseconds: f64) {
+    let frames = Object::new();
+    // This fails only for frozen objects.
+    let _ = Reflect::set(
+        &frames,
+        &property.into(),
+        &values.iter().copied().map(JsValue::from).collect::<Array>(),
+    );
+    let times: Timing = Object::new().unchecked_into();
+    times.set_duration(milliseconds);
+    times.set_easing("ease-in-out");
+    element.unchecked_ref::<Animatable>().animate(&frames, &times);
 }
 
 /// Returns the child elements of a rendered node.

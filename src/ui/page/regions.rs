@@ -5,9 +5,11 @@ use yew::prelude::*;
 use crate::facts::seated_servers;
 use crate::story;
 use crate::story::log::Purpose;
+use crate::ui::base::emphasis::Emphasis;
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
 use crate::ui::state::activities::lesson::{self, LessonAction, answers};
+use crate::ui::state::activities::{emphasis, log_notes, slide};
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
@@ -46,6 +48,8 @@ pub(super) struct Story {
     status: Html,
     action_buttons: Html,
     guide: Html,
+    harm: Html,
+    emphasis: Emphasis,
 }
 
 impl App {
@@ -62,11 +66,17 @@ impl App {
     /// every new element.
     pub(super) fn layout_classes(&self, page: &Page) -> Classes {
         let layout = page.layout();
+        let slide = emphasis::find_slide_subject(page);
         let narrator = match layout.narrator {
             None => "tells-nothing",
             Some(Narrator::Card) => "tells-card",
             Some(Narrator::Notes) => "tells-notes",
             Some(Narrator::Script) => "tells-lines",
+            Some(Narrator::Lesson)
+                if page.surface.is_presenting && !page.surface.is_small && slide.is_none() =>
+            {
+                "tells-what-if"
+            }
             Some(Narrator::Lesson) => "tells-lesson",
             Some(Narrator::Puzzle) => "tells-puzzle",
             Some(Narrator::Case) => "tells-case",
@@ -94,9 +104,9 @@ impl App {
             ("has-notice", page.screen.notice.is_some()),
             ("paused", !page.is_playing()),
         ]);
+        classes.extend(slide.map(view::slide::frame_classes));
         if let Some(open) = page.lesson() {
             classes.extend(choose_classes(&[
-                (lesson::slide::frame_classes(open, page.screen), page.surface.is_presenting),
                 ("has-feedback", matches!(open.at.answer, AnswerState::Told(..))),
                 ("is-challenge", open.lesson.is_none() && open.sheet.is_some()),
                 ("folds-logs", lesson::subject::folds_logs(open)),
@@ -121,9 +131,11 @@ impl App {
         choose_classes(&[
             ("has-transcript", field::shows_transcript(page)),
             ("has-mistake", page.run.stage.mistake.is_some()),
-            ("hides-data", !shows_data && lesson::subject::is_data_empty(cluster)),
+            ("hides-data", !shows_data && lesson::subject::is_data_empty(cluster, page.is_asking())),
             ("tells-harm", guide::is_about_harm(page)),
             ("needs-headline", is_refusal || is_broken || awaits_play || page.is_away()),
+            ("is-stepping", page.run.guide.shows_events),
+            ("guesses", page.run.inside.guesses_first),
             ("has-remark", has_remark),
             ("awaits-answer", self.awaits_answer(page.run)),
             ("awaits-play", awaits_play),
@@ -188,6 +200,8 @@ impl App {
             status: view::second_line::view(page, &line, &narration, card.as_ref(), send),
             line,
             guide: view::guide::view(page, &action_buttons, send),
+            harm: view::harm::view(page),
+            emphasis: Emphasis::of(page),
             action_buttons: if has_action_row(page) { action_buttons } else { Html::default() },
             is_troubled: !narration.is_healthy,
             headline: guide::write_headline(page, &narration).into(),
@@ -206,6 +220,8 @@ impl App {
                 { regions.story.action_buttons.clone() }
                 { regions.story.guide.clone() }
                 { regions.logs.clone() }
+                { regions.story.harm.clone() }
+                if slide::is_open(page) { <view::slide::ControlsOnDemand /> }
                 <div class="sidebar">{ regions.data.clone() }{ regions.tool.clone() }{ regions.command.clone() }</div>
             </main>
         }
@@ -225,13 +241,16 @@ impl App {
                 && !page.run.playback.is_scenario,
             omits_waiting_clients: false,
             text_size: page.visitor.text_size,
+            is_small: page.surface.is_small,
             has_hints: story.line.invitation.has_hints()
                 && !page.has_menu()
                 && ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(page.run),
             readings: page.lesson().map(|_| view::lesson::readings::list(page).into()),
         };
-        let (options, options_class) = page.lesson().and_then(|_| view::lesson::options::view(page)).unzip();
+        let slide = emphasis::find_slide_subject(page);
+        let (options, options_class) =
+            page.lesson().filter(|_| slide.is_none()).and_then(|_| view::lesson::options::view(page)).unzip();
         html! {
                     <>
                         <section class="now" aria-label={phrase!("stage.now").text()}>
@@ -240,6 +259,7 @@ impl App {
                                     troubled={story.is_troubled} {quiet} playing={page.run.playback.playing} send={send.clone()} />
                             }
                             { story.status.clone() }
+                            if let Some(subject) = slide { { view::slide::footer::asides(page, subject, send) } }
                         </section>
                         <div class={classes!("cluster", options_class)} oncontextmenu={menu::expand_on_right_click(send)}>
                             if page.run.viewport.scene.is_some() { { view::diagram::view(page, send) } } else if page.run.chart.scene.is_some() { { view::chart::view(page, send) } } else {
@@ -250,7 +270,7 @@ impl App {
                                 plain={!has_paper_words()} quiz={page.is_asking()} {suggestion}
                                 playing={page.run.playback.playing} upcoming={page.lesson().map(|lesson| requests::upcoming(lesson, &page.run.frame.cluster)).unwrap_or_default()}
                                 picked={answers::picked_servers(page)} pick={send.reform(|id| LessonAction::Sweep(id).into())}
-                                next_set={NextSetCommand::of(page)} deed={self.on_action.clone()} tallies={ring.tallies.clone()} />
+                                next_set={NextSetCommand::of(page)} deed={self.on_action.clone()} tallies={ring.tallies.clone()} emphasis={story.emphasis.clone()} />
                             </ContextProvider<FreePlay>>
                             }
                             { for options }
@@ -262,11 +282,15 @@ impl App {
     /// Draws the logs. The History has its own, and gets only their text for screen readers here.
     pub(super) fn logs(&self, page: &RunPage) -> Html {
         let quiz = page.is_asking();
+        let emphasis = Emphasis::of(page);
         let logs = logs::Props {
             moment: self.moment(page.run),
             selection: page.run.selection,
             plain: !has_paper_words(),
             quiz,
+            notes: log_notes::of(page, &emphasis),
+            emphasis,
+            has_commands: shows_commands(page) && page.run.frame.cluster.loads.is_empty(),
             send: self.send.clone(),
         };
         let has_terms = lesson::subject::of(page).has_terms
@@ -310,6 +334,12 @@ impl App {
         let is_wanted = layout.tool == Some(Tool::Commands) || layout.surface != SurfaceKind::Embedded;
         html! { if is_wanted { { field::view(page, &self.send) } } }
     }
+}
+
+/// Returns whether *Commands* is in sight, as the open tool or in a cell of its own.
+fn shows_commands(page: &Page) -> bool {
+    let layout = page.layout();
+    layout.tool.map_or(layout.has_commands_cell() && !page.surface.is_small, |tool| tool == Tool::Commands)
 }
 
 /// Returns whether the action buttons are under the ring. A lesson that isn't presented has them in its text.

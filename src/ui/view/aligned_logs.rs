@@ -20,8 +20,8 @@ pub(crate) fn view_marking(logs: &AlignedLogs, deciding: &[Index]) -> Html {
 /// Says whether the entry with an index and a term is committed, given whether the server believes it.
 type Truth<'a> = &'a dyn Fn(Index, Term, bool) -> bool;
 
-/// Like [`view_marking`]. With a `truth`, entries look as in everyday words: solid if they are committed, and
-/// underlined up to the server's own commit index.
+/// Like [`view_marking`]. With a `truth`, entries are filled if they are committed, and a mark shows the server's own
+/// commitIndex. Without it, only what the server believes is known.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn draw(logs: &AlignedLogs, deciding: &[Index], truth: Option<Truth>) -> Html {
     let has_log = logs.lines.iter().any(|line| !matches!(line.kind, LineKind::Candidate | LineKind::Entries));

@@ -13,7 +13,7 @@ use crate::diagram::{Sheet, Style};
 use crate::raft::Time;
 use crate::recording::Player;
 use crate::sim::statement::Statement;
-use crate::story::log::Purpose;
+use crate::story::log::{Purpose, list_notes};
 use crate::story::tallies::Tallies;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
@@ -148,6 +148,7 @@ fn ring_and_logs(beside: &RunComparison, side: usize, send: &Callback<Msg>) -> H
         moment: Moment(frame.clone()),
         selection: None,
         plain,
+        notes: list_notes(&frame.cluster, &tallies.counts, None),
         send: Callback::noop()
     });
     html! {

@@ -4,6 +4,7 @@ pub(crate) mod narration;
 
 use yew::prelude::*;
 
+use crate::ui::state::activities::slide::{is_open as is_slide, shows_close_up};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::layout::Narrator;
@@ -11,13 +12,15 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::run::Run;
 use crate::ui::state::model::stops::Stops;
+use crate::ui::state::time::inside;
 use crate::ui::view::guide::narration::Narration;
-use crate::ui::view::{lesson, puzzles, script_runner};
+use crate::ui::view::{lesson, pointed, puzzles, script_runner, slide, tool};
 use crate::words::language::phrase;
 
 /// Draws the guide. `action_buttons` are the three buttons, which a lesson puts under its task.
 pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> Html {
     let content = match page.layout().narrator {
+        _ if let Some(guess) = page.with_run().and_then(|page| describe_guess(&page, send)) => guess,
         None | Some(Narrator::Card | Narrator::Case) => return Html::default(),
         Some(Narrator::Notes) => page.with_run().map(|page| notes(&page, send)).unwrap_or_default(),
         Some(Narrator::Script) => script_runner::view(
@@ -28,6 +31,7 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
         Some(Narrator::Lesson) => lesson::view(page, action_buttons, send),
         Some(Narrator::Puzzle) => puzzles::narration(page, send),
     };
+    let content = pointed::provide(page, content);
     html! { <section class="guide" aria-label={phrase!("card.name").text()}>{ content }</section> }
 }
 
@@ -38,24 +42,32 @@ fn notes(page: &RunPage, send: &Callback<Msg>) -> Html {
     let is_past = page.unmodified_scenario().is_some()
         && page.run.playback.playing
         && page.run.playback.reading_time_left <= 0.0;
+    let title = is_slide(page)
+        .then(|| slide::title(&stops.title, slide::name_rules_off(page).as_deref(), Html::default()));
     narrate(
         stops,
-        html! { <p class={classes!("note", is_past.then_some("is-past"))}>{ keep_equations_whole(&sentence) }</p> },
+        html! { <>{ title }<p class={classes!("note", is_past.then_some("is-past"))}>{ pointed::text(&sentence) }</p></> },
         send,
     )
 }
 
-/// Keeps a line from breaking inside `x = 4`.
-fn keep_equations_whole(sentence: &str) -> Html {
-    let mut parts = Vec::new();
-    let mut rest = sentence;
-    while let Some((before, after)) = rest.split_once(" = ") {
-        let name = before.trim_end_matches(|letter: char| letter.is_ascii_alphanumeric());
-        let tail = after.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric());
-        parts.push(html! { <>{ name }<span>{ &rest[name.len()..rest.len() - tail.len()] }</span></> });
-        rest = tail;
-    }
-    html! { <>{ for parts }{ rest }</> }
+/// Draws the head of a slide on which the class guesses a server's checks; `None` on any other page.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_guess(page: &RunPage, send: &Callback<Msg>) -> Option<Html> {
+    let run = page.run;
+    let close_up = inside::current(run).filter(|_| run.inside.guesses_first && shows_close_up(page))?;
+    let mut stops = stops::untitled(Action::Escape);
+    stops.title = match run.inside.uncovered {
+        Some(_) => format!("{} {}", close_up.server, phrase!("inside.guess.how")),
+        None => phrase!("slide.decided", s = close_up.server).to_string(),
+    };
+    stops.next.label = tool::inside::name_next(run, close_up).text();
+    let title = slide::title(&stops.title, slide::name_rules_off(page).as_deref(), Html::default());
+    Some(narrate(
+        stops,
+        html! { <>{ title }<p class="note">{ pointed::text(&run.caption.told.text) }</p></> },
+        send,
+    ))
 }
 
 /// Draws the text of the current stop, with *Back* and *Next*.

@@ -13,6 +13,7 @@ use crate::story::sides::sides;
 use crate::story::tallies::Delivery;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::term::hue;
+use crate::ui::draw::geometry::wall::Wall;
 use crate::ui::draw::geometry::{Lane, Point, Scale};
 use crate::ui::draw::glyph::ballot::ballot;
 use crate::ui::draw::glyph::count::{CountMark, Detail};
@@ -20,9 +21,10 @@ use crate::ui::draw::glyph::message::{Form, Shape, lost};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
+use crate::ui::draw::glyph::wall::wall;
 use crate::ui::state::tools::picture::cells::{Stored, Table, VisibleColumns};
 use crate::ui::view::diagram::raw_svg;
-use crate::ui::view::logs::row::{POINTERS, flag};
+use crate::ui::view::logs::row::flag;
 use crate::ui::view::ring::regions::draw_delay;
 use crate::words;
 use crate::words::language::phrase;
@@ -51,7 +53,6 @@ enum Topic {
     Entries,
     Noop,
     Bookkeeping,
-    Conflict,
     Snapshot,
     Cut,
     Wall,
@@ -114,7 +115,6 @@ fn topics(cluster: Option<&Cluster>, plain: bool) -> Vec<Topic> {
         (Topic::Learner, has_role("learner")),
         (Topic::Paused, has_role("paused")),
         (Topic::Crashed, has_role("crashed")),
-        (Topic::Conflict, !plain && has_entry(|entry| entry.conflict)),
         (Topic::Snapshot, rows.iter().any(|row| row.compacted.is_some())),
         (Topic::Cut, !is_split && cluster.is_some_and(|cluster| cluster.network.any_cut())),
         (Topic::Wall, is_split),
@@ -127,7 +127,6 @@ fn topics(cluster: Option<&Cluster>, plain: bool) -> Vec<Topic> {
 /// Returns a sample and a name for each mark of a topic.
 fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
     let entry = |state: &'static str| html! { <span class={classes!("entry", state)}></span> };
-    let pointer = |class: &'static str| html! { <i {class}></i> };
     let running = |role| server(role, StateMark::Running, None);
     let votes = Votes { got: 1, needed: 2, voters: 3, pre: false };
     let asks = if plain { phrase!("legend.asks_vote").text() } else { "RequestVote" };
@@ -164,15 +163,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         }
         Topic::Entries => vec![
             (entry("stored"), phrase!("legend.copied_not").text()),
-            (
-                entry("committed"),
-                if plain {
-                    phrase!("legend.saved_committed").text()
-                } else {
-                    phrase!("log.key.known").text()
-                },
-            ),
-            (entry("applied"), phrase!("legend.saved_applied").text()),
+            (entry("committed"), phrase!("legend.saved_committed").text()),
         ],
         Topic::Noop => {
             vec![(
@@ -180,12 +171,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
                 phrase!("legend.leaders_first").text(),
             )]
         }
-        Topic::Bookkeeping => {
-            vec![
-                (entry("unaware"), phrase!("log.key.unaware").text()),
-                (pointer(POINTERS[0].0), phrase!("legend.next").text()),
-            ]
-        }
+        Topic::Bookkeeping => vec![(html! { <i class="knows"></i> }, phrase!("log.key.knows").text())],
         Topic::Regions => vec![
             (
                 drawing(html! { <rect class="region" x="-22" y="-12" width="44" height="24" rx="12" /> }),
@@ -196,12 +182,16 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
                 phrase!("legend.region.delay").text(),
             ),
         ],
-        Topic::Conflict => {
-            vec![(html! { <b class="differs">{ "≠" }</b> }, phrase!("legend.differs_from").text())]
-        }
         Topic::Snapshot => vec![(entry("compacted"), phrase!("legend.snapshot").text())],
-        Topic::Cut => vec![(html! { <span class="bricks short"></span> }, phrase!("legend.cut_link").text())],
-        Topic::Wall => vec![(html! { <span class="bricks"></span> }, phrase!("legend.no_message").text())],
+        Topic::Cut => {
+            let d = "M-24 0H24";
+            let link = html! { <g class="link cut"><path class="line" {d} stroke-dasharray="1 7" /><path class="ink-line" d="M0-10V10" stroke-width="3.5" /></g> };
+            vec![(drawing(link), phrase!("legend.cut_link").text())]
+        }
+        Topic::Wall => {
+            let line = Wall { from: Point { x: -24.0, y: 0.0 }, to: Point { x: 25.0, y: 0.0 } };
+            vec![(drawing(wall(line, 1.0)), phrase!("legend.no_message").text())]
+        }
     }
 }
 
@@ -236,7 +226,7 @@ fn drawing(content: Html) -> Html {
 }
 
 fn server(role: RoleMark, state: StateMark, writing: Option<usize>) -> Html {
-    let scale = Scale { radius: 11.5, font: 12.0, k: 0.55, beside: false, roles: false };
+    let scale = Scale { radius: 11.5, font: 12.0, k: 0.55, beside: false, roles: false, is_slide: false };
     let mark = ServerMark {
         id: ServerId(1),
         term: Term(1),
@@ -248,6 +238,7 @@ fn server(role: RoleMark, state: StateMark, writing: Option<usize>) -> Html {
         writing,
         clock: None,
         has_slow_disk: false,
+        is_dim: false,
     };
     let timer = (role == RoleMark::Follower).then(|| timer(Point::default(), scale, 0.6, false));
     drawing(

@@ -36,6 +36,7 @@ use crate::script::{Line, parse_line};
 use crate::ui::browser::document;
 use crate::ui::state::activities::lesson::slide::list_summary;
 use crate::ui::state::activities::lesson::{show, steps};
+use crate::ui::state::activities::slide::is_open as is_slide;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::action::{Action, Command, ToolAction};
 use crate::ui::state::model::course::Course;
@@ -48,6 +49,7 @@ use crate::ui::state::model::page::Page;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
+use crate::ui::view::pointed::Pointed;
 use crate::ui::view::puzzles;
 use crate::words::language::{phrase, scenario_text};
 
@@ -92,7 +94,9 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
         locks: page.visitor.locks,
         send: send.clone(),
     };
-    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.is_presenting} /> }
+    let has_frame = is_slide(page);
+    let rules_off = super::slide::name_rules_off(page).filter(|_| has_frame);
+    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.is_presenting} {has_frame} {rules_off} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -101,11 +105,17 @@ pub(crate) struct OpenLessonProps {
     /// The three buttons, for a task or an experiment.
     pub action_buttons: Html,
     pub is_presented: bool,
+    /// Whether the step has a slide's frame, which a small window has no room for.
+    #[prop_or_default]
+    pub has_frame: bool,
+    /// The words for the rules that are off, beside a slide's title.
+    #[prop_or_default]
+    pub rules_off: Option<String>,
 }
 
 #[component]
 pub(crate) fn OpenLesson(
-    OpenLessonProps { lesson: props, action_buttons, is_presented }: &OpenLessonProps,
+    OpenLessonProps { lesson: props, action_buttons, is_presented, has_frame, rules_off }: &OpenLessonProps,
 ) -> Html {
     let Props { lesson_state, send, .. } = props;
     let at = &lesson_state.at;
@@ -126,7 +136,7 @@ pub(crate) fn OpenLesson(
         None if lesson_state.lesson.is_none() && lesson_state.sheet.is_none() => {
             html! { <p class="lesson-text loading">{ phrase!("lesson.loading_lesson").text() }</p> }
         }
-        None if *is_presented => slide::view(props, is_told),
+        None if *is_presented => slide::view(props, is_told, *has_frame, rules_off.as_deref()),
         None => slots(props, action_buttons, is_told),
     };
     let stops = stops::lesson::of(lesson_state, &props.course, props.showing, *is_presented);
@@ -288,8 +298,8 @@ fn run_line(send: &Callback<Msg>, line: &str) {
 }
 
 /// Inserts a lesson's rendered HTML.
-fn prose(text: &str) -> Html {
-    Html::from_html_unchecked(AttrValue::from(text.to_string()))
+pub(super) fn prose(text: &str) -> Html {
+    html! { <Pointed html={text.to_string()} /> }
 }
 
 /// Draws an error, with a retry button if loading failed.

@@ -14,6 +14,7 @@ use crate::facts::{Regions, list_activities};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
+use crate::story::sides::sides;
 use crate::story::tallies::Tallies;
 use crate::ui::draw::geometry::layout::{Layout, LayoutInput};
 use crate::ui::draw::geometry::{Plan, Point, Size};
@@ -28,6 +29,7 @@ use crate::ui::view::marks::cases::{Case, LINKS, LOGS, MESSAGES, SERVERS};
 use crate::ui::view::ring::labels::{self, Facts};
 use crate::ui::view::ring::regions;
 use crate::ui::view::ring::scene::Scene;
+use crate::ui::view::ring::scenery::{Scenery, Split};
 use crate::ui::view::ring::standing::draw_ballots;
 
 /// The size of a server's sample.
@@ -55,7 +57,7 @@ pub fn Marks() -> Html {
             <div class="gallery small">{ for MESSAGES.iter().filter_map(message_sample) }</div>
             <h2>{ "Links" }</h2>
             <div class="gallery">{ for LINKS.iter().filter_map(link_sample) }</div>
-            <div class="gallery wide">{ for region_sample(&cases::REGIONS) }</div>
+            <div class="gallery wide">{ for split_sample(&cases::SPLIT) }{ for region_sample(&cases::REGIONS) }</div>
             <h2>{ "Clients" }</h2>
             <div class="gallery">{ for cases::CLIENTS.iter().filter_map(client_sample) }</div>
             <h2>{ "Logs" }</h2>
@@ -176,6 +178,18 @@ fn link_sample(case: &Case) -> Option<Html> {
         <g data-link={mark.name()}>{ link(mark, &plan, case.name == "selected-link")? }{ discs(&scene, &plan) }</g>
     };
     Some(figure(case.name, case.says, sample_svg(LINK_SAMPLE_SIZE, drawn)))
+}
+
+/// Draws a few servers on the two sides of a split.
+fn split_sample(case: &Case) -> Option<Html> {
+    let cluster = case.final_cluster()?;
+    let (scene, sides) = (Scene::of(&cluster, &Scene::default()), sides(&cluster));
+    let groups = sides.iter().map(|side| side.servers.clone()).collect();
+    let input =
+        LayoutInput { size: VOTE_SAMPLE_SIZE, servers: scene.server_ids(), groups, ..LayoutInput::default() };
+    let layout = Rc::new(Layout::new(&input));
+    let drawn = html! { <>{ discs(&scene, &layout.plan) }<Split scenery={Scenery { layout, sides }} has_verdicts=true /></> };
+    Some(figure(case.name, case.says, sample_svg(VOTE_SAMPLE_SIZE, drawn)))
 }
 
 /// Draws a few servers in their regions.

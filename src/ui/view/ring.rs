@@ -14,7 +14,9 @@
 pub mod bar;
 pub mod buttons;
 mod cards;
+mod emphasis;
 pub mod gesture;
+mod glide;
 pub mod groups;
 pub(crate) mod handlers;
 mod hints;
@@ -55,10 +57,11 @@ use crate::story::log::label_changes;
 use crate::story::sides::{Side, sides};
 use crate::story::tallies::{Delivery, Tallies};
 use crate::story::voters::voter_groups;
+use crate::ui::base::emphasis::Emphasis;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::geometry::Size;
 use crate::ui::draw::geometry::layout::LayoutInput;
+use crate::ui::draw::geometry::{Size, Venue};
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::glyph::server::ServerMark;
 use crate::ui::draw::measure::use_size;
@@ -70,7 +73,9 @@ use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::view::ring::bar::bar;
 use crate::ui::view::ring::buttons::Buttons;
 use crate::ui::view::ring::cards::CardText;
+use crate::ui::view::ring::emphasis::Demand;
 use crate::ui::view::ring::gesture::Gesture;
+use crate::ui::view::ring::glide::use_glide;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::handlers::{bar_action, on_click, on_double_click, on_key_down};
 use crate::ui::view::ring::labels::{Facts, Readings};
@@ -146,6 +151,12 @@ pub struct Props {
     /// any earlier events.
     #[prop_or_default]
     pub tallies: Option<Rc<Tallies>>,
+    /// What the caption points at, and what the rest of the picture shows.
+    #[prop_or_default]
+    pub emphasis: Emphasis,
+    /// Whether it is drawn only to be saved, so that servers take their places at once.
+    #[prop_or_default]
+    pub is_captured: bool,
 }
 
 impl PartialEq for Props {
@@ -157,7 +168,7 @@ impl PartialEq for Props {
         let same_mode = (self.present, self.parting, self.next_set)
             == (other.present, other.parting, other.next_set)
             && (self.blink, self.plain, self.quiz) == (other.blink, other.plain, other.quiz)
-            && self.suggestion == other.suggestion
+            && (&self.suggestion, &self.emphasis) == (&other.suggestion, &other.emphasis)
             && (self.playing, &self.upcoming, &self.picked)
                 == (other.playing, &other.upcoming, &other.picked);
         let same_ends = self.select == other.select && self.say == other.say && self.part == other.part;
@@ -180,6 +191,8 @@ pub(crate) struct FreePlay {
     pub readings: Option<Readings>,
     /// The size of the labels while presenting.
     pub text_size: TextSize,
+    /// Whether the window is as small as a phone's, where even a slide has no room for large type.
+    pub is_small: bool,
 }
 
 /// Draws the ring.
@@ -189,18 +202,22 @@ pub fn Ring(props: &Props) -> Html {
     let measured = size.setter();
     let field = use_size(Callback::from(move |(width, height)| measured.set(Size { width, height })));
     let wording = Wording { plain: props.plain, quiz: props.quiz };
-    let (scene, removed) = (*use_scene(props, wording)).clone();
+    let pointed = use_state_eq(|| None::<ServerId>);
+    let demand = Demand { emphasis: props.emphasis.clone(), selection: props.selection, pointed: *pointed };
+    let (scene, removed) = (*use_scene(props, wording, &demand)).clone();
+    let Emphasis { is_slide, shows_logs, .. } = props.emphasis;
     let regions = use_memo(Moment(props.frame.clone()), |moment| Regions::of(&moment.cluster));
     let regions = (*regions).as_ref();
     let has_clients = !scene.clients.is_empty();
     let texts = if has_clients {
-        CardText::list(&props.frame.cluster, &scene, &props.upcoming, props.plain)
+        CardText::list(&props.frame.cluster, &scene, props.plain, shows_logs)
     } else {
         Vec::new()
     };
     let scenery = use_layout(props, &scene, regions, &texts, *size);
     let scene = if texts.is_empty() { scene } else { cards::fill(&scene, &scenery.layout, &texts) };
     let plan = scenery.layout.plan.clone();
+    use_glide(&field, &plan, !props.is_captured, is_slide);
     let bubble =
         props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
     // At real-time speed, pulses, the lines of clients' open requests and the names of messages would only flicker.
@@ -237,7 +254,8 @@ pub fn Ring(props: &Props) -> Html {
     let drag = touch.grip.as_deref().filter(|_| !is_picking);
     let stage = shown.stage(&touch.zones);
     let event = props.frame.event.as_ref().filter(|_| is_slow);
-    let clients = props.frame.cluster.clients.values().filter(|_| is_slow);
+    let is_in_logs = |id| scene.clients.iter().any(|mark| mark.id == id && mark.is_in_logs);
+    let clients = props.frame.cluster.clients.values().filter(|it| is_slow && !is_in_logs(it.id));
     let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
     let packets = scene.flights.iter().map(|it| &*it.packet).chain(props.lost.iter().map(|it| &*it.packet));
     let labels =
@@ -247,10 +265,11 @@ pub fn Ring(props: &Props) -> Html {
         in_split.map(|mark| abbreviate_answer(&props.frame.cluster, mark.id, wording)).collect();
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} reduced_motion={props.reduced_motion} blink={props.blink} selection={props.selection}
-            lost={list_shown_losses(props, &tallies)} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
+            lost={list_shown_losses(props, &tallies, &demand)} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
             scenery={scenery.clone()} {wording} {calls} {labels} {answers} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
-            {stroke} {label_boxes} playing={props.playing}
+            {stroke} {label_boxes} playing={props.playing} omits_idle_links={is_slide}
+            omits_heartbeats={demand.omits_heartbeats(&props.frame.cluster)} omits_verdicts={is_slide && props.emphasis.pointing.says_who_can_save()} has_clock={props.frame.cluster.settings.timers}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
             { standing }
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
@@ -259,8 +278,9 @@ pub fn Ring(props: &Props) -> Html {
     };
     html! {
         <div class="ring">
-            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"), props.picked.is_some().then_some("picking"), regions.map(|_| "has-regions"))} ref={field} onpointerdown={touch.down} oncontextmenu={menu::on_context_menu(props, &scene)} onpointermove={touch.moved} onpointerup={touch.up}
-                onpointercancel={touch.cancelled} onkeydown={on_key_down(props, groups.as_ref())}>
+            <div class={classes!("field", is_slide.then_some("on-slide"), props.picked.is_some().then_some("picking"), regions.map(|_| "has-regions"))} ref={field} onpointerdown={touch.down} oncontextmenu={menu::on_context_menu(props, &scene)} onpointermove={touch.moved} onpointerup={touch.up}
+                onpointercancel={touch.cancelled} onpointerover={on_point::<PointerEvent>(&pointed)} onpointerout={on_point::<PointerEvent>(&pointed)} onfocusin={on_point::<FocusEvent>(&pointed)} onfocusout={on_point::<FocusEvent>(&pointed)}
+                onkeydown={on_key_down(props, groups.as_ref())}>
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>
             </div>
@@ -270,9 +290,20 @@ pub fn Ring(props: &Props) -> Html {
     }
 }
 
+/// Returns a handler that keeps track of the server that has the pointer or the focus.
+fn on_point<E: AsRef<Event> + 'static>(pointed: &UseStateHandle<Option<ServerId>>) -> Callback<E> {
+    let pointed = pointed.setter();
+    Callback::from(move |event: E| {
+        let event: &Event = event.as_ref();
+        let target = event.target_dyn_into::<Element>().filter(|_| !event.type_().ends_with("out"));
+        let name = target.and_then(|target| target.get_attribute("data-server"));
+        pointed.set(name.and_then(|name| name.strip_prefix('S')?.parse().ok()).map(ServerId));
+    })
+}
+
 /// Returns the lost messages to draw. A still picture leaves out the answers whose loss is marked on their vote's arrow.
-fn list_shown_losses(props: &Props, tallies: &Tallies) -> Rc<Vec<LostMark>> {
-    if props.playing || tallies.ballots.is_empty() {
+fn list_shown_losses(props: &Props, tallies: &Tallies, demand: &Demand) -> Rc<Vec<LostMark>> {
+    if !props.emphasis.is_slide && (props.playing || tallies.ballots.is_empty()) {
         return props.lost.clone();
     }
     let is_marked = |LostMark { packet, .. }: &LostMark| {
@@ -281,7 +312,10 @@ fn list_shown_losses(props: &Props, tallies: &Tallies) -> Rc<Vec<LostMark>> {
         packet.kind().ends_with("VoteReply")
             && arrows.any(|it| (packet.from, packet.to) == (it.voter.into(), it.candidate.into()))
     };
-    Rc::new(props.lost.iter().filter(|mark| !is_marked(mark)).cloned().collect())
+    let is_shown = |mark: &&LostMark| {
+        (props.playing || !is_marked(mark)) && demand.shows_message(&mark.packet, &props.frame.cluster)
+    };
+    Rc::new(props.lost.iter().filter(is_shown).cloned().collect())
 }
 
 /// Lays out the scene in a box of this size.
@@ -311,10 +345,11 @@ fn use_layout(
     let servers =
         regions.map_or_else(|| scene.server_ids(), |it| regions::order_servers(&scene.server_ids(), it));
     let in_order = |side: &Side| servers.iter().copied().filter(|id| side.servers.contains(id)).collect();
+    let FreePlay { text_size, is_small, .. } = use_context::<FreePlay>().unwrap_or_default();
     let cast = LayoutInput {
         client_groups: scene.clients.iter().filter_map(asked).filter_map(side_of).collect(),
         size,
-        presenting: props.present,
+        venue: if props.emphasis.is_slide && !is_small { Venue::Slide } else { Venue::of(props.present) },
         client_cards: true,
         groups: sides.iter().map(in_order).collect(),
         servers,
@@ -325,21 +360,21 @@ fn use_layout(
         let call = props.frame.cluster.clients.get(&client.id).and_then(|it| it.latest());
         asked(client).filter(|_| !sides.is_empty() && call.is_none_or(|call| call.operation.at.is_some()))
     };
-    let text_size = use_context::<FreePlay>().unwrap_or_default().text_size;
     use_scenery(cast, scene.clients.iter().map(addressee).collect(), texts.to_vec(), text_size, &sides)
 }
 
 /// Returns the scene of the current frame, and the servers that it leaves out, because they have given up their seats.
 #[hook]
-fn use_scene(props: &Props, wording: Wording) -> Rc<(Rc<Scene>, Rc<[ServerMark]>)> {
+fn use_scene(props: &Props, wording: Wording, demand: &Demand) -> Rc<(Rc<Scene>, Rc<[ServerMark]>)> {
     let latest = use_mut_ref(Scene::default);
     let play = use_context::<FreePlay>().unwrap_or_default();
     use_memo(
-        (Moment(props.frame.clone()), wording, props.upcoming.clone(), play),
-        |(moment, wording, upcoming, play)| {
+        (Moment(props.frame.clone()), wording, props.upcoming.clone(), play, demand.clone()),
+        |(moment, wording, upcoming, play, demand)| {
             let mut scene = Scene::with_wording(&moment.cluster, &latest.borrow(), *wording);
             latest.replace(scene.clone());
             upcoming.iter().for_each(|request| scene.add_upcoming(request, *wording));
+            demand.apply(&mut scene, &moment.cluster);
             let flights = scene.flights.clone();
             let has_message =
                 |id: ClientId| flights.iter().any(|it| [it.packet.from, it.packet.to].contains(&id.into()));

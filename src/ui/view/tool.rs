@@ -1,7 +1,7 @@
 //! The one open tool: a head that chooses or closes it, and its content.
 
 pub(crate) mod editor;
-mod inside;
+pub(crate) mod inside;
 mod recent_events;
 mod settings;
 

@@ -344,7 +344,10 @@ impl Page {
 
     /// Clicks a server, which selects it.
     pub async fn select(&self, server: &str) {
-        self.click(Locator::Css(&format!("[data-server={server}]"))).await;
+        // Without the ring, a slide has the servers' discs beside their logs.
+        let name =
+            if self.count(".is-slide.shows-logs:not(.shows-ring)").await > 0 { "of" } else { "server" };
+        self.click(Locator::Css(&format!("[data-{name}={server}]"))).await;
     }
 
     /// Clicks the button of that name.
@@ -363,6 +366,9 @@ impl Page {
     /// covers it.
     async fn click(&self, what: Locator<'_>) {
         self.wait_for(&format!("{what:?} to click"), async |page| {
+            // A slide's controls come into sight as the pointer moves towards them.
+            let wake = "if (document.querySelector('.is-slide')) dispatchEvent(new Event('mousemove'))";
+            page.eval::<()>(wake, vec![]).await;
             for element in page.client.find_all(what).await.ok()? {
                 if element.is_displayed().await.unwrap_or(false) {
                     page.avoid_double_press("arguments[0]", vec![json!(element)]).await;

@@ -123,6 +123,7 @@ impl Page {
     /// Clears the focus and waits until loading and animations have finished.
     pub async fn wait_until_idle(&self) {
         let still = "document.activeElement?.blur();
+            delete document.documentElement.dataset.awake;
             return 'whole' in document.documentElement.dataset
                 && document.getElementById('fonts').media === 'all' && document.fonts.check('1em Inter')
                 && document.fonts.status === 'loaded' && document.getAnimations().length === 0";

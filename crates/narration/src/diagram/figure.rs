@@ -226,7 +226,7 @@ pub struct Line {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Area {
+pub struct Area {
     pub left: i32,
     pub top: i32,
     pub width: i32,

@@ -4,18 +4,22 @@
 //! The page stacks the `layers` and moves them by itself. [`draw_still`] and `draw_file` join them into one picture.
 
 mod data_column;
+mod entry;
 mod layers;
 mod legend;
+mod log_lines;
+mod log_notes;
 mod logs;
 mod notes;
 pub(crate) mod shapes;
 mod spans;
 
+pub use entry::EntryBox;
 pub use layers::Layers;
 pub use legend::{draw_key, list_key};
 pub use logs::{Holdings, LogRoom, MIN_ENTRY_WIDTH};
 pub use shapes::{Paint, escape};
-pub use spans::Ruler;
+pub use spans::{Ruler, frame_row};
 
 use super::export::Drawing;
 use super::figure::Figure;

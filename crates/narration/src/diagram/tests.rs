@@ -282,7 +282,7 @@ fn a_part_of_a_run_begins_and_ends_with_the_state_of_that_time() {
     let script = format!("{ELECTED}SET a 1\nrun 900ms\nSET b 2\nrun 1s\nSET c 3\nrun 3000s");
     let part = svg(&script, Request { from: Time(900_000), to: Some(Time(1_500_000)), ..Request::default() })
         .unwrap();
-    let has = ["term 1 · S1 leads", "c1: SET b 2", "1 | a = 1", "vote?", "SET a", "c = 3"]
+    let has = ["term 1 · S1 leads", "c1: SET b 2", ">a = 1<", "vote?", "SET a", "c = 3"]
         .map(|words| part.contains(words));
     assert_eq!(has, [true, true, true, false, false, false]);
 }

@@ -10,7 +10,7 @@ mod difference;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::sides::sides;
+use super::log::name_servers;
 use crate::facts::{SavedEntries, TimeLeft, highest_index, log_of, lost_entries, running_server};
 use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
@@ -35,10 +35,11 @@ const MAX_VALUE_LETTERS: [usize; 2] = [120, store::MAX_LENGTH];
 /// The data of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Data {
-    /// The members. In a split network there is one group for each side.
-    pub groups: Vec<Vec<ServerId>>,
+    pub members: Vec<ServerId>,
     /// The members that have crashed, and so hold no data.
     pub down: Vec<ServerId>,
+    /// The members whose logs lack the latest saved write.
+    lacking: Vec<ServerId>,
     pub agreement: Agreement,
     pub verdict: String,
     /// Whether a store contradicts another store or the newest log. Unlike the loss of an entry, that can end.
@@ -68,8 +69,10 @@ pub struct DataLine {
     pub value: Option<String>,
     /// Its type, its time to live, and whether it is old.
     pub remark: String,
-    /// Whether a line with a newer value of the key comes before it.
+    /// Whether a line with another value of the key comes before it.
     pub is_old: bool,
+    /// Whether its holders have it only because they lag, and [`Sight::names_lag`] leaves saying that to their names.
+    pub is_lagging: bool,
     /// Empty if the value is saved, but no running server has applied it.
     pub holders: Vec<ServerId>,
     /// `None` if the value has no time to live.
@@ -96,6 +99,8 @@ pub struct Sight {
     pub now: Time,
     /// The length up to which different values of one key are shown whole. Short values always are.
     pub whole_letters: usize,
+    /// Whether the names of an old value's holders say why they have it, in place of the remark "old value".
+    pub names_lag: bool,
 }
 
 /// The members that are up, with their stores. The one that is furthest ahead comes first.
@@ -134,14 +139,13 @@ impl Data {
         };
         let has_conflict = stray.is_some() || is_divided;
         let (lines, has_more) = stores.lines(cluster, &writes, sight);
-        let mut groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
-        groups.iter_mut().for_each(|group| group.retain(|id| members.contains(id)));
-        groups.retain(|group| !group.is_empty());
-        let groups = if groups.is_empty() { vec![members] } else { groups };
+        let lacking =
+            members.iter().copied().filter(|id| lacks_latest_write(cluster, &saved, &writes, *id)).collect();
         let key_count = stores.saved.as_ref().or(ahead).map_or(0, Store::key_count);
         Data {
-            groups,
+            members,
             down,
+            lacking,
             agreement,
             verdict: verdict.to_string(),
             has_conflict,
@@ -149,6 +153,35 @@ impl Data {
             key_count,
             has_more,
         }
+    }
+
+    /// Returns whether every member that is up holds a line's value.
+    pub fn is_shared(&self, line: &DataLine) -> bool {
+        !line.holders.is_empty() && line.holders.len() + self.down.len() == self.members.len()
+    }
+
+    /// Names the holders of a value that isn't shared. Servers that lag come in groups, each with the reason; otherwise the
+    /// reason is empty.
+    pub fn name_holders(&self, line: &DataLine) -> Vec<(String, String)> {
+        const MAX_LISTED_HOLDERS: usize = 4;
+        let mut groups = Vec::new();
+        for is_behind in [false, true].into_iter().filter(|_| !self.is_shared(line)) {
+            let is_in_group = |id: &ServerId| (line.is_lagging && self.lacking.contains(id)) == is_behind;
+            let servers = Vec::from_iter(line.holders.iter().copied().filter(is_in_group));
+            let n = servers.len();
+            let names = match n {
+                0 => continue,
+                1..=MAX_LISTED_HOLDERS => Vec::from_iter(servers.iter().map(ServerId::to_string)).join(", "),
+                _ => name_servers(&servers.into_iter().collect()),
+            };
+            let reason = match (line.is_lagging, is_behind) {
+                (false, _) => String::new(),
+                (true, false) => phrase!("data.lag.unapplied", n = n).to_string(),
+                (true, true) => phrase!("data.lag.behind", n = n).to_string(),
+            };
+            groups.push((names, reason));
+        }
+        groups
     }
 
     /// Returns the keys of the lines, which must stay different when they are shortened.
@@ -196,6 +229,16 @@ fn recent_writes(log: &Log, saved: &SavedEntries) -> Vec<(Index, Command)> {
         Payload::Noop | Payload::Configuration(_) => None,
     });
     commands.filter(|(_, command)| !command.reads_only()).collect()
+}
+
+/// Returns whether a server's log lacks the latest of the saved `writes`.
+fn lacks_latest_write(
+    cluster: &Cluster,
+    saved: &SavedEntries,
+    writes: &[(Index, Command)],
+    id: ServerId,
+) -> bool {
+    writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(log_of(&cluster.machines[&id]), *latest))
 }
 
 /// Describes the stores that are not up to date. `unapplied` has the number of saved writes that each of them hasn't
@@ -258,10 +301,7 @@ impl Stores<'_> {
         }
         // Beside logs that have the writes, "behind" would seem to contradict the picture. But a server that lacks a write
         // has nothing to apply.
-        let lacks_write = |id: &ServerId| {
-            let own = log_of(&cluster.machines[id]);
-            writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(own, *latest))
-        };
+        let lacks_write = |id: &ServerId| lacks_latest_write(cluster, saved, writes, *id);
         let lacking = Vec::from_iter(behind.keys().copied().filter(lacks_write));
         (Agreement::Behind, describe_lag(&behind, &lacking))
     }
@@ -306,13 +346,13 @@ impl Stores<'_> {
     fn find_disagreement(&self, cluster: &Cluster) -> Option<(ServerId, ServerId)> {
         // Stores that have made the same number of changes must be equal too, even if one has applied further no-ops.
         // A store that has applied a lost write has made one change more, so its number says nothing if it only lags.
-        let only_lags = |[(ahead, _), (behind, store)]: [(ServerId, &Store); 2]| {
+        let is_only_late = |[(ahead, _), (behind, store)]: [(ServerId, &Store); 2]| {
             let [ahead, behind] =
                 [ahead, behind].map(|id| log_of(&cluster.machines[&id]).term(Index(store.applied())));
             !lost_entries(cluster).is_empty() && (ahead.is_none() || ahead == behind)
         };
         let are_level = |pair @ [(_, one), (_, other)]: [(ServerId, &Store); 2]| {
-            one.applied() == other.applied() || one.revision() == other.revision() && !only_lags(pair)
+            one.applied() == other.applied() || one.revision() == other.revision() && !is_only_late(pair)
         };
         let differ = |pair: &&[(ServerId, &Store)]| {
             let [one, other] =
@@ -432,6 +472,23 @@ fn holds_lost_write(cluster: &Cluster, id: ServerId, key: &[u8]) -> bool {
     false
 }
 
+/// Returns whether a server has only applied saved entries that the server `ahead` has applied too. With a rule off, its
+/// values may instead be newer, or never have been saved.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn only_lags(cluster: &Cluster, id: ServerId, ahead: ServerId) -> bool {
+    let record = cluster.committed();
+    let applied = cluster.machines[&id].host.as_ref().map_or(0, |host| host.store.applied());
+    let is_shared = |index: Index| {
+        log_of(&cluster.machines[&ahead]).get(index).is_none_or(|entry| {
+            let is_applied = |id| record.is_applied_entry(id, index, entry.term, &entry.payload);
+            record.contains(index, entry.term, Some(&entry.payload)) == Some(true)
+                && is_applied(id)
+                && is_applied(ahead)
+        })
+    };
+    (1..=applied).rev().take(MAX_READ_ENTRIES).map(Index).all(is_shared)
+}
+
 /// Returns a line for each value. Servers that don't have the key yet need none.
 fn lines_of(
     cluster: &Cluster,
@@ -454,15 +511,22 @@ fn lines_of(
     // With a rule off, the newest store can lack a key that nobody has deleted.
     let has_rival =
         versions.iter().skip(1).any(|it| Some(it.store.applied()) == newest || is_lost(&it.holders));
+    let is_sound = !cluster.committed().is_suspect() && !cluster.rules.are_modified();
+    let ahead = versions.first().and_then(|version| version.holders.first().copied()).filter(|_| !is_sound);
     let line = |(nth, Version { record, store, holders }): (usize, Version)| {
+        let is_outdated = nth > 0
+            && Some(store.applied()) != newest
+            && !is_lost(&holders)
+            && ahead.is_none_or(|ahead| holders.iter().all(|id| only_lags(cluster, *id, ahead)));
+        let is_lagging = is_outdated && sight.names_lag && !sight.is_quiz;
         let age = match nth {
             _ if is_lost(&holders) && record.is_some() => Some(phrase!("data.lost.value")),
             0 if record.is_none() && has_expired(store, key, &records, &writes) => {
                 Some(phrase!("data.expired"))
             }
             0 => record.is_none().then(|| phrase!("data.deleted")),
-            _ if Some(store.applied()) == newest => Some(phrase!("data.other")),
-            _ => (!sight.is_quiz).then(|| phrase!("data.old")),
+            _ if !is_outdated => Some(phrase!("data.other")),
+            _ => (!sight.is_quiz && !is_lagging).then(|| phrase!("data.old")),
         };
         let wait = holders.is_empty().then(|| phrase!("data.only_saved"));
         let kind = record.and_then(|record| kind(&record.value));
@@ -484,7 +548,15 @@ fn lines_of(
         }
         let remark: Vec<String> =
             [lack, age, wait, kind, time, stall].iter().flatten().map(Phrase::to_string).collect();
-        DataLine { key: key.to_vec(), value, remark: remark.join(", "), is_old: nth > 0, holders, countdown }
+        DataLine {
+            key: key.to_vec(),
+            value,
+            remark: remark.join(", "),
+            is_old: nth > 0,
+            is_lagging,
+            holders,
+            countdown,
+        }
     };
     versions
         .into_iter()

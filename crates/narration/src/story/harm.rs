@@ -1,6 +1,8 @@
 //! The red line, which says what harm was done to whom, and what allowed it. Single runs, comparisons and saved
 //! pictures share it.
 
+mod card;
+
 use std::borrow::Cow;
 
 use super::data::{Agreement, Data, Sight};
@@ -14,12 +16,14 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail};
 use crate::sim::settings::Reads;
-use crate::sim::statement::{ReadMode, Statement};
+use crate::sim::statement::{ClientId, ReadMode, Statement};
 use crate::store::decode_command;
 use crate::why::{Explanation, RootCause, explain_main_problem};
 use crate::words::join_sentences;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::{Phrase, phrase};
+
+pub use card::HarmCard;
 
 /// The guarantees that are reported rather than any other, causes before their effects. The others are early warnings of
 /// these.
@@ -69,9 +73,8 @@ fn collect_sentences(
     let violations = &violations[violations.partition_point(|it| it.at < since)..];
     let is_new_loss = cluster.has_lost_committed_entry() && cluster.committed().lost_at() >= since;
     let loss = describe_rival_commits(cluster).or_else(|| is_new_loss.then(|| name_loss(cluster)));
-    let main = MAIN_GUARANTEES.iter().find_map(|main| violations.iter().find(|it| it.invariant == *main));
     let mut sentences = Vec::new();
-    if let Some(violation) = main.or(violations.first()) {
+    if let Some(violation) = choose_violation(violations) {
         sentences.extend(name_guarantee(violation.invariant).filter(|_| names_guarantee));
         if loss.is_none() || violation.invariant == Invariant::ElectionSafety && has_paper_words() {
             sentences.push(describe(cluster, violation, events));
@@ -83,6 +86,12 @@ fn collect_sentences(
         sentences.extend(explain_main_problem(cluster, violations, events).and_then(name_cause));
     }
     sentences
+}
+
+/// Returns the violation that is reported; `None` if there is none.
+fn choose_violation(violations: &[Violation]) -> Option<&Violation> {
+    let main = MAIN_GUARANTEES.iter().find_map(|main| violations.iter().find(|it| it.invariant == *main));
+    main.or(violations.first())
 }
 
 /// Says what has happened in one violation, in the sentences of the red line.
@@ -222,11 +231,20 @@ fn describe(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Phras
 
 /// Names the command that got a wrong answer; `None` if the violation's event or call is no longer kept.
 fn describe_answer(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Option<Phrase> {
+    let (client, call) = find_answered_call(cluster, violation, events)?;
+    Some(phrase!("harm.answer.named", c = client, what = facts::label(&call.operation.command)))
+}
+
+/// Returns the call that ended in a violation's event, with its client.
+fn find_answered_call<'a>(
+    cluster: &'a Cluster,
+    violation: &Violation,
+    events: &[Event],
+) -> Option<(ClientId, &'a Call)> {
     let event = &events[events.binary_search_by_key(&violation.event, |it| it.id).ok()?];
     event.news.iter().find_map(|news| {
         let EventDetail::Closed { client, sequence, .. } = news else { return None };
-        let call = cluster.clients.get(client)?.call(*sequence)?;
-        Some(phrase!("harm.answer.named", c = *client, what = facts::label(&call.operation.command)))
+        Some((*client, cluster.clients.get(client)?.call(*sequence)?))
     })
 }
 

@@ -1,12 +1,12 @@
-//! The table of all logs, which the page and exported pictures draw: what each server holds at each index, what is
-//! saved, and what the last entry waits for.
+//! The table of all logs, which the page and exported pictures draw: what each server holds at each index, and what is
+//! saved. An entry is filled if it is saved (committed), and hollow otherwise.
 
 mod columns;
 mod faces;
 mod labels;
 mod lines;
 mod lost;
-mod outline;
+mod notes;
 mod past;
 mod search;
 #[cfg(test)]
@@ -14,13 +14,13 @@ mod tests;
 
 use super::data::describe_snapshot;
 use super::outsiders::outsider_label;
+use super::pointing::{Detail, Pointing};
 use super::sides::sides;
-use super::tallies::CountRow;
 use std::ops::RangeInclusive;
 
 use crate::facts::{
-    Repeat, RepeatedEntry, SavedEntries, Status, counts_receipts_for, has_applied, highest_index,
-    is_old_leader, list_receipts, list_repeats, log_of as log, lost_entries,
+    Repeat, RepeatedEntry, SavedEntries, Status, has_applied, highest_index, is_old_leader, list_repeats,
+    log_of as log, lost_entries,
 };
 use crate::raft::log::{Log, Payload};
 use crate::raft::server::Role;
@@ -33,18 +33,27 @@ use crate::words::language::{Phrase, phrase};
 pub use columns::{Column, name_range};
 use faces::Variant;
 pub use faces::{Face, mark_as_term, name_term};
+pub use labels::command as entry_command;
+pub(super) use labels::command_label;
 pub use labels::{Label, key_name, label_changes, name_members};
-pub(crate) use labels::{command as entry_command, label as entry_label};
-pub(super) use labels::{command_label, name_servers};
+pub(crate) use labels::{label as entry_label, name_servers};
 pub use lines::{EntryLine, Listing};
 pub use lost::LostCell;
-pub use past::{Band, Fill, Span};
+pub use notes::{ClientNote, Note, list_notes};
+pub use past::{Band, Fill, GAP, Span};
 
-/// The characters that a row keeps free for its server's name, for the name with a role, and for the receipt.
+/// The width of a server's name, of its disc, and of the role before a disc, in characters.
 const NAME_LETTERS: usize = 5;
-const MIN_ROLE_LETTERS: usize = 12;
-const RECEIPT_LETTERS: usize = 2;
-/// The widths of the columns of nextIndex and matchIndex, in characters. The first heading reaches over the receipts.
+pub const DISC_LETTERS: usize = 6;
+const ROLE_LETTERS: usize = 9;
+/// The width of the heads of rows that many servers share, in characters.
+const SHARED_HEAD_LETTERS: usize = 12;
+/// The width that is kept free for the [`Note`] of the longest log, in characters: on a slide, and elsewhere at least and
+/// at most. It doesn't depend on the notes, so the columns hold still while a count comes and goes.
+const SLIDE_NOTE_LETTERS: usize = 13;
+const MIN_NOTE_LETTERS: usize = 6;
+const MAX_NOTE_LETTERS: usize = 18;
+/// The widths of the columns of nextIndex and matchIndex, in characters. The first heading reaches over the notes.
 pub const NUMBER_LETTERS: [usize; 2] = [3, 6];
 /// The highest index that has room above each box. Of longer indexes, every second one is written.
 const MAX_NARROW_INDEX: u64 = 999;
@@ -63,6 +72,8 @@ pub struct LogTable {
     pub margins: Margins,
     /// Whether a past has a band for each term.
     pub has_terms: bool,
+    /// Whether each row has a mark at its server's commitIndex.
+    pub has_knowledge: bool,
     pub groups: Vec<LogGroup>,
     /// The entries whose request is also in an earlier entry, oldest first.
     pub repeats: Vec<RepeatedEntry>,
@@ -70,6 +81,8 @@ pub struct LogTable {
     pub lost: Vec<Option<LostCell>>,
     /// The entries that may be listed in words, the most important first; empty if all boxes have their commands.
     pub lines: Vec<EntryLine>,
+    /// Whether `lines` leaves out the plain commands.
+    pub omits_commands: bool,
     /// The ranges of indexes that are only in snapshots, so that their entries can't be listed.
     pub compacted: Vec<RangeInclusive<u64>>,
 }
@@ -80,38 +93,29 @@ pub struct Margins {
     /// The width of the servers' names and roles, in characters; zero for a bare table.
     pub head_letters: usize,
     pub has_roles: bool,
+    /// The width that is kept free after the longest log, in characters.
+    pub note_letters: usize,
     /// The number of columns that are kept free for nextIndex and matchIndex. The first is that of nextIndex.
     pub numbers: usize,
 }
 
 impl Margins {
     fn letters(self) -> usize {
-        let receipts = if self.head_letters == 0 { 0 } else { RECEIPT_LETTERS };
-        self.head_letters + receipts + NUMBER_LETTERS[..self.numbers].iter().sum::<usize>()
+        self.head_letters + self.note_letters + self.count_number_letters()
+    }
+
+    /// Returns the width of the columns of nextIndex and matchIndex, in characters.
+    pub fn count_number_letters(self) -> usize {
+        NUMBER_LETTERS[..self.numbers].iter().sum()
     }
 }
 
-/// The logs on one side of a wall.
+/// The logs on one side of a split.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogGroup {
     pub rows: Vec<LogLine>,
     /// The highest index at which one of these logs has a saved entry; zero if none has.
     pub saved_to: Index,
-    /// What the last entry of the most up-to-date log waits for; empty if it is saved.
-    pub waiting: String,
-    /// The entry that `waiting` is about; `None` if `waiting` is empty.
-    pub subject: Option<Subject>,
-}
-
-/// The entry that the words under a group of logs are about.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Subject {
-    pub index: Index,
-    pub term: Term,
-    /// Whether an entry of another term is saved at this index, perhaps beyond a wall.
-    pub has_saved_rival: bool,
-    /// The numbers of receipts that the leader has and needs; `None` unless one majority of receipts would save the entry.
-    pub receipts: Option<(usize, usize)>,
 }
 
 /// The log of one server, or of several that are equal.
@@ -120,9 +124,9 @@ pub struct LogLine {
     pub servers: Vec<ServerId>,
     /// Its role or state; empty for a follower in everyday words.
     pub role: &'static str,
+    /// The term in its server's disc; `None` unless the rows have discs.
+    pub disc: Option<Term>,
     pub leads: bool,
-    /// Whether it is shown as a leader that a later term has replaced.
-    pub is_old_leader: bool,
     pub is_down: bool,
     /// One for each column.
     pub cells: Vec<LogCell>,
@@ -134,38 +138,11 @@ pub struct LogLine {
     pub end_note: String,
     /// The first and the last index of each stretch of saved entries, in order.
     pub saved: Vec<(Index, Index)>,
-    /// Whether the leader has its receipt for the last entry, which isn't saved yet.
-    pub has_receipt: bool,
     /// The first index at which the leader has another entry; `None` if there is none.
     pub conflict: Option<Index>,
     pub pointers: Pointers,
-    /// The index up to which the server knows that its entries are committed; `None` in everyday words.
-    pub known_to: Option<Index>,
     /// The data in its snapshot, such as `p = 7, q = 2`; empty if it has no snapshot.
     pub snapshot_data: String,
-}
-
-/// How strongly an entry is drawn.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Shade {
-    /// Pale, with a dashed border: no leader has committed it.
-    Dashed,
-    /// Pale, with a whole border: it is committed, but its server doesn't know that. Only in the paper's words.
-    Pale,
-    /// In everyday words, it is saved. In the paper's words, its server knows that it is committed.
-    Solid,
-}
-
-impl Shade {
-    /// Returns the shade of the entry at an index, in a row with this [`LogLine::known_to`].
-    pub fn of(index: Index, status: Status, known_to: Option<Index>) -> Shade {
-        match known_to {
-            Some(known_to) if index <= known_to => Shade::Solid,
-            _ if status == Status::Stored => Shade::Dashed,
-            Some(_) => Shade::Pale,
-            None => Shade::Solid,
-        }
-    }
 }
 
 /// Consecutive entries of a log that have come equally far.
@@ -174,11 +151,10 @@ struct Run {
     first: Index,
     last: Index,
     status: Status,
-    shade: Shade,
     is_applied: bool,
 }
 
-/// The indexes of Figure 2 that point into a log. All are `None` in everyday words.
+/// The indexes of Figure 2 that point into a log. In everyday words, those that nobody has asked for are `None`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Pointers {
     /// The server's commitIndex; `None` if it is down.
@@ -227,12 +203,12 @@ pub enum LogCell {
 pub struct Room {
     /// The width of the table, in characters.
     pub letters: usize,
-    /// The number of rows, lines of labels and walls.
+    /// The number of rows. A split takes one too.
     pub rows: usize,
     /// An index that must have a box, because the visitor looks at it; `None` if there is none.
     pub focus: Option<Index>,
     pub purpose: Purpose,
-    /// Whether the columns get the whole width, because the caller draws no names and no receipts.
+    /// Whether the columns get the whole width, because the caller draws no names and no notes.
     pub is_bare: bool,
     /// Whether a lesson's question is open. The words "old leader", or a marked conflict, could then give the
     /// answer away.
@@ -240,25 +216,49 @@ pub struct Room {
     pub has_paper_words: bool,
     /// Whether a past has a band for each term in everyday words too.
     pub has_terms: bool,
+    /// Whether the rows begin with the servers' discs and roles, because no ring shows them.
+    pub has_discs: bool,
+    /// Whether nextIndex and matchIndex get columns.
+    pub has_numbers: bool,
+    /// Whether each row has a mark at its server's commitIndex.
+    pub has_knowledge: bool,
+    /// Whether the list leaves out the plain commands, because *Commands* shows them.
+    pub omits_commands: bool,
 }
 
-/// What the logs are shown for. It only matters for a log of up to twelve entries.
+/// What the logs are shown for.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Purpose {
     /// The table holds still, and keeps the servers' roles.
     #[default]
     Play,
-    /// Each entry gets a box, even if the roles must go, because a text or a speaker may point at any of them.
+    /// Each of up to twelve entries gets a box, even if the roles must go, because a text or a speaker may point at any of
+    /// them.
     Explanation,
+    /// An explanation with only the marks that its caption asks for.
+    Slide,
 }
 
 impl Room {
+    /// Adds room for the marks that a caption asks for. Except on a slide, the paper's words always show commitIndex.
+    #[must_use]
+    pub fn with_details(self, pointing: &Pointing) -> Room {
+        let is_usual = self.has_paper_words && self.purpose != Purpose::Slide;
+        let has_knowledge = is_usual || pointing.asks_for(Detail::Knowledge);
+        Room { has_numbers: pointing.asks_for(Detail::Progress), has_knowledge, ..self }
+    }
+
     fn shows_terms(&self) -> bool {
         self.has_terms || self.has_paper_words
     }
 }
 
 impl LogLine {
+    /// Returns the role that is written beside its name. A follower has none.
+    pub fn name_role(&self) -> &'static str {
+        if self.role == phrase!("role.follower").text() { "" } else { self.role }
+    }
+
     /// Returns the pointers that get a mark in the row, given the number of columns that show them as numbers. With those
     /// columns, the row keeps only the marks that the numbers don't make plain at a glance.
     pub fn list_marks(&self, numbers: usize) -> Pointers {
@@ -282,7 +282,7 @@ impl LogTable {
         sides.retain(|side| !side.is_empty());
         let sides = if sides.is_empty() { vec![builder.servers.clone()] } else { sides };
         let count = builder.servers.len();
-        let shares_rows = count + 2 * sides.len() - 1 > room.rows || count >= MIN_GROUPED_SERVERS;
+        let shares_rows = count + sides.len() - 1 > room.rows || count >= MIN_GROUPED_SERVERS;
 
         let columns::Layout { columns, margins, has_lines } = builder.lay_out();
         let list_variants = |column: &Column| match column.is_past() {
@@ -302,6 +302,8 @@ impl LogTable {
             columns,
             margins,
             has_terms: room.shows_terms(),
+            has_knowledge: room.has_knowledge,
+            omits_commands: room.omits_commands,
             groups,
             repeats: builder.repeats,
         }
@@ -357,13 +359,6 @@ fn name_repeat(repeat: &RepeatedEntry) -> String {
     phrase!("log.repeats", index = repeat.index, original = repeat.original).to_string()
 }
 
-/// Returns the width of a name with the longest role of the current language, in characters.
-fn role_letters(has_precandidates: bool) -> usize {
-    let letters = |role: Phrase| "S1".len() + words::count_letters(role.text());
-    let precandidate = if has_precandidates { letters(phrase!("role.precandidate")) } else { 0 };
-    MIN_ROLE_LETTERS.max(letters(phrase!("label.old_leader"))).max(precandidate)
-}
-
 struct Builder<'a> {
     cluster: &'a Cluster,
     room: Room,
@@ -400,10 +395,20 @@ impl<'a> Builder<'a> {
         if self.room.is_bare {
             return Margins::default();
         }
-        let has_roles = has_roles || self.servers.len() >= MIN_GROUPED_SERVERS;
-        let has_precandidates = self.room.has_paper_words && self.cluster.settings.server.prevote;
-        let head_letters = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
-        Margins { head_letters, has_roles, numbers: if self.room.has_paper_words { numbers } else { 0 } }
+        let Room { letters, has_discs, has_numbers, purpose, .. } = self.room;
+        let is_shared = self.servers.len() >= MIN_GROUPED_SERVERS;
+        let has_roles = has_roles && has_discs || is_shared;
+        let head_letters = match (has_discs, has_roles) {
+            (true, true) => DISC_LETTERS + ROLE_LETTERS,
+            (true, false) => DISC_LETTERS,
+            (false, true) => SHARED_HEAD_LETTERS,
+            (false, false) => NAME_LETTERS,
+        };
+        let note_letters = match purpose {
+            Purpose::Slide => SLIDE_NOTE_LETTERS,
+            Purpose::Play | Purpose::Explanation => (letters / 5).clamp(MIN_NOTE_LETTERS, MAX_NOTE_LETTERS),
+        };
+        Margins { head_letters, has_roles, note_letters, numbers: if has_numbers { numbers } else { 0 } }
     }
 
     fn machines(&self) -> impl Iterator<Item = &'a Machine> {
@@ -421,13 +426,6 @@ impl<'a> Builder<'a> {
         (status, is_applied)
     }
 
-    /// Returns a server's commitIndex in the paper's words. A crashed server has lost it, and knows only its snapshot.
-    fn known_to(&self, machine: &Machine) -> Option<Index> {
-        let known_to =
-            machine.host.as_ref().map_or(log(machine).prefix.index, |host| host.server.commit_index);
-        self.room.has_paper_words.then_some(known_to)
-    }
-
     /// Divides a server's entries by how far they have come, oldest first.
     fn list_runs(&self, machine: &Machine) -> Vec<Run> {
         let own = log(machine);
@@ -435,11 +433,9 @@ impl<'a> Builder<'a> {
         let mut last = own.last_index();
         while last > own.prefix.index {
             let state @ (status, is_applied) = self.status(machine, last);
-            let shade_at = |index| Shade::of(index, status, self.known_to(machine));
-            let shade = shade_at(last);
-            let is_alike = |index| self.status(machine, index) == state && shade_at(index) == shade;
+            let is_alike = |index| self.status(machine, index) == state;
             let first = self.find_run_start(own.first_index(), last, &is_alike);
-            runs.insert(0, Run { first, last, status, shade, is_applied });
+            runs.insert(0, Run { first, last, status, is_applied });
             last = first.previous();
         }
         runs
@@ -451,53 +447,13 @@ impl<'a> Builder<'a> {
     }
 
     fn group(&self, servers: &[ServerId], columns: &[Column], variants: &[Vec<Variant>]) -> LogGroup {
-        let newest = crate::facts::newest_log(self.cluster, servers).filter(|newest| {
-            newest.last_index().0 > 0 && !self.saved.is_saved_in(newest, newest.last_index())
-        });
-        let (waiting, receipts) = newest.map(|log| self.count_receipts(servers, log)).unzip();
-        let (waiting, receipts) = (waiting.filter(|_| !self.room.is_quiz), receipts.unwrap_or_default());
-        let mut rows: Vec<LogLine> =
-            servers.iter().map(|id| self.row(*id, columns, variants, receipts.contains(id))).collect();
+        let mut rows: Vec<LogLine> = servers.iter().map(|id| self.row(*id, columns, variants)).collect();
         rows.sort_by_key(|row| row.servers[0]);
         let saved_to = rows.iter().filter_map(|row| Some(row.saved.last()?.1)).max().unwrap_or_default();
-        let (waiting, subject) = waiting.unzip();
-        LogGroup { rows, saved_to, waiting: waiting.unwrap_or_default(), subject }
+        LogGroup { rows, saved_to }
     }
 
-    /// Returns what the last entry of a group waits for, and the voters whose receipt for it the leader has.
-    fn count_receipts(&self, servers: &[ServerId], newest: &Log) -> ((String, Subject), Vec<ServerId>) {
-        let (index, term) = (newest.last_index(), newest.last_term());
-        let has_saved_rival = self.cluster.committed().term(index).is_some_and(|saved| saved != term);
-        let mut subject = Subject { index, term, has_saved_rival, receipts: None };
-        let leader = servers.iter().find_map(|id| {
-            let machine = &self.cluster.machines[id];
-            let server = &machine.host.as_ref()?.server;
-            (server.is_leader() && server.log.get(index) == newest.get(index)).then_some((machine, server))
-        });
-        let Some((machine, server)) = leader else {
-            return ((phrase!("log.unsaved").to_string(), subject), Vec::new());
-        };
-        if !counts_receipts_for(server, term) {
-            let is_held_back = CountRow::has_majority(machine, server, index);
-            let waiting = if is_held_back { phrase!("log.older_term") } else { phrase!("log.unsaved") };
-            return ((waiting.to_string(), subject), Vec::new());
-        }
-        let mut receipts = list_receipts(machine, server, index);
-        receipts.retain(|id| server.configuration().is_voter(*id));
-        let waiting = match &CountRow::list(server.configuration(), &receipts)[..] {
-            [row] => {
-                subject.receipts = Some((row.got.len(), row.needed())).filter(|(n, needed)| n < needed);
-                subject
-                    .receipts
-                    .map(|(n, needed)| phrase!("log.receipts", n = n, needed = needed).to_string())
-            }
-            rows => CountRow::describe_joint(rows),
-        };
-        // After a change of voters, the leader counts again only at its next receipt.
-        ((waiting.unwrap_or_else(|| phrase!("log.unsaved").to_string()), subject), receipts)
-    }
-
-    fn row(&self, id: ServerId, columns: &[Column], variants: &[Vec<Variant>], has_receipt: bool) -> LogLine {
+    fn row(&self, id: ServerId, columns: &[Column], variants: &[Vec<Variant>]) -> LogLine {
         let machine = &self.cluster.machines[&id];
         let own = log(machine);
         // A leader whose term is older than this log's last entry can't overwrite this log, so no conflict is marked.
@@ -515,11 +471,12 @@ impl<'a> Builder<'a> {
             saved.push((before.map_or(run.first, |(first, _)| first), run.last));
         }
         let has_spans = own.prefix.index.0 > 0 || columns.iter().any(Column::is_past);
-        let role = self.role(id);
+        let term =
+            machine.host.as_ref().map_or(machine.disk.durable.current_term, |it| it.server.current_term);
         LogLine {
             servers: vec![id],
-            is_old_leader: role == Some(phrase!("label.old_leader")),
-            role: role.map_or("", |role| role.text()),
+            role: self.role(id).map_or("", |role| role.text()),
+            disc: self.room.has_discs.then_some(term),
             leads: machine.host.as_ref().is_some_and(|host| host.server.is_leader()),
             is_down: machine.host.is_none(),
             cells: columns.iter().zip(variants).map(|(column, it)| self.cell(machine, column, it)).collect(),
@@ -527,27 +484,25 @@ impl<'a> Builder<'a> {
             end: own.last_index(),
             end_note: if has_spans { past::describe_end(own, columns) } else { String::new() },
             saved,
-            has_receipt,
             conflict: leader.filter(|_| !self.room.is_quiz).and_then(|it| self.find_difference(own, it)),
             pointers: self.pointers(id),
-            known_to: self.known_to(machine),
             snapshot_data: if has_spans { describe_snapshot(machine) } else { String::new() },
         }
     }
 
     fn pointers(&self, id: ServerId) -> Pointers {
-        let server = |id: ServerId| {
-            self.room.has_paper_words.then_some(&self.cluster.machines[&id].host.as_ref()?.server)
-        };
+        let Room { has_paper_words, has_numbers, has_knowledge, .. } = self.room;
+        let server = |id: ServerId| Some(&self.cluster.machines[&id].host.as_ref()?.server);
         // While two servers lead, a row has the numbers of the leader that the row's server knows.
         let known = server(id).and_then(|own| server(own.leader()?));
         let leader = known.filter(|it| it.is_leader()).or_else(|| server(self.leader?));
+        let leader = leader.filter(|_| has_paper_words || has_numbers);
         let progress = leader.filter(|leader| leader.id != id).and_then(|leader| {
             let Role::Leader(leader) = &leader.role else { return None };
             leader.progress.get(&id)
         });
         Pointers {
-            commit: server(id).map(|server| server.commit_index),
+            commit: server(id).map(|server| server.commit_index).filter(|_| has_paper_words || has_knowledge),
             next: progress.map(|progress| progress.next_index),
             matched: progress.map(|progress| progress.match_index),
         }
@@ -580,7 +535,7 @@ impl<'a> Builder<'a> {
 
     /// Returns the word beside a server's name; `None` for a follower in everyday words.
     fn role(&self, id: ServerId) -> Option<Phrase> {
-        let Room { is_quiz, has_paper_words, .. } = self.room;
+        let Room { is_quiz, has_paper_words, has_discs, .. } = self.room;
         match words::role_in(self.cluster, id) {
             "leader" if !is_quiz && is_old_leader(self.cluster, id) => Some(phrase!("label.old_leader")),
             "leader" => Some(phrase!("role.leader")),
@@ -591,6 +546,7 @@ impl<'a> Builder<'a> {
             "candidate" if has_paper_words => Some(phrase!("role.candidate")),
             "pre-candidate" if has_paper_words => Some(phrase!("role.precandidate")),
             "learner" if has_paper_words => Some(phrase!("role.learner")),
+            "candidate" | "pre-candidate" if has_discs => Some(phrase!("label.candidate")),
             _ => self.saved.configuration().filter(|it| !it.is_voter(id)).map(|_| phrase!("log.new")),
         }
     }

@@ -1,7 +1,9 @@
 //! The log and the data in chosen situations.
 
 use super::data::{Data, DataLine, Sight};
-use super::log::{Label, LogCell, LogLine, LogTable, Purpose, Room};
+use super::log::{Label, LogCell, LogLine, LogTable, Note, Purpose, Room, list_notes};
+use super::pointing::Pointing;
+use super::tallies::Tallies;
 use super::tests::cluster;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
@@ -18,6 +20,10 @@ const ROOM: Room = Room {
     is_quiz: false,
     has_paper_words: false,
     has_terms: false,
+    has_discs: false,
+    has_numbers: false,
+    has_knowledge: false,
+    omits_commands: false,
 };
 
 fn after(lines: &str) -> Cluster {
@@ -43,7 +49,7 @@ fn lines(lines: usize) -> Sight {
     Sight { lines, ..Sight::default() }
 }
 
-/// Returns the rows, with `s`tored, `c`ommitted or `a`pplied after each label, and the words under each group.
+/// Returns the rows, with `s`tored, `c`ommitted or `a`pplied after each label, and the counts of each group.
 fn log(cluster: &Cluster, room: Room) -> Vec<String> {
     let cell = |cell: &LogCell| match cell {
         LogCell::Entry { label, status, .. } => {
@@ -56,15 +62,16 @@ fn log(cluster: &Cluster, room: Room) -> Vec<String> {
     };
     let row = |row: &LogLine| {
         let servers: String = row.servers.iter().map(ToString::to_string).collect();
-        format!(
-            "{servers}{}{}",
-            row.cells.iter().map(cell).collect::<String>(),
-            if row.has_receipt { " ✓" } else { "" }
-        )
+        format!("{servers}{}", row.cells.iter().map(cell).collect::<String>())
     };
-    let groups = LogTable::of(cluster, room).groups;
-    let under = |saved, waiting| format!("{saved} saved; {waiting}");
-    groups.iter().flat_map(|it| it.rows.iter().map(row).chain([under(it.saved_to, &it.waiting)])).collect()
+    let notes = list_notes(cluster, &Tallies::of(cluster, &[]).counts, None);
+    let mut lines = Vec::new();
+    for group in LogTable::of(cluster, room).groups {
+        let own = notes.iter().filter(|note| group.rows.iter().any(|row| row.servers.contains(&note.server)));
+        lines.extend(group.rows.iter().map(row));
+        lines.push(format!("{} saved; {}", group.saved_to, own.map(Note::describe).collect::<String>()));
+    }
+    lines
 }
 
 #[test]
@@ -80,12 +87,45 @@ fn a_value_is_listed_once_with_its_holders_and_new_keys_come_first() {
 }
 
 #[test]
-fn a_narrow_table_still_says_which_leader_is_the_old_one() {
-    let writes = "SET x 1\nsettle\n".repeat(4);
-    let cluster = after(&format!("{writes}{HEARD}\npartition S1 | S2 S3\ntimeout S2\nsettle"));
-    assert!(
-        LogTable::of(&cluster, Room { letters: 47, purpose: Purpose::Explanation, ..ROOM }).margins.has_roles
+fn a_client_stands_beside_its_entry() {
+    let cluster = after(
+        "SET x A\nsettle\npartition S1 | S2 S3\ntimeout S2\nsettle\nc1: SET x B @S1\nc2: SET x C @S2\nsettle",
     );
+    let counts = Tallies::of(&cluster, &[]).counts;
+    let print = |pointing| {
+        Vec::from_iter(
+            list_notes(&cluster, &counts, pointing)
+                .iter()
+                .map(|it| format!("{} {}", it.server, it.describe())),
+        )
+    };
+    let count = "can’t save x = B: 1 receipt, needs 2";
+    assert_eq!(print(None), [format!("S1 {count}")]);
+    assert_eq!(print(Some(&Pointing::default())), [format!("S1 c1 waits; {count}"), "S2 c2 got OK".into()]);
+}
+
+#[test]
+fn servers_that_lag_say_why_beside_their_names() {
+    let script = format!("{ELECTED}\nSET y 1\nSET x 1\n{HEARD}\npartition S1 S2 S3 | S4 S5\nSET x 2\nsettle");
+    let cluster = crate::fixture::play_lines(5, script.lines()).checked().cluster.clone();
+    let data = Data::of(&cluster, false, &Sight { is_latest_first: true, names_lag: true, ..lines(9) });
+    let print = |line| {
+        Vec::from_iter(data.name_holders(line).iter().map(|(names, why)| format!("{names} {why}"))).join("; ")
+    };
+    assert_eq!(
+        Vec::from_iter(data.lines.iter().map(print)),
+        ["S1 ", "S2, S3 have yet to apply; S4, S5 are behind", ""]
+    );
+}
+
+#[test]
+fn a_value_that_another_leader_wrote_is_not_old() {
+    let cluster = after(
+        "break majority-commits\npartition S1 | S2 S3\ntimeout S2\nsettle\nSET y 1 @S2\nSET x 2 @S2\nsettle\nc2: SET x 3 @S1\nsettle",
+    );
+    let data = Data::of(&cluster, true, &lines(9));
+    let newest_write = data.lines.iter().find(|line| line.value.as_deref() == Some("3")).unwrap();
+    assert_eq!(newest_write.remark, "other value");
 }
 
 #[test]
@@ -233,7 +273,8 @@ fn a_key_whose_time_is_up_comes_before_newer_keys() {
 #[test]
 fn copies_do_not_save_a_write_but_receipts_do() {
     let copied = "SET x 1\ndeliver c1 -> S1\ndeliver S1 -> S2\ndeliver S1 -> S3";
-    let expected = ["S1 []a [x = 1]s ✓", "S2 []a [x = 1]s", "S3 []a [x = 1]s", "1 saved; 1 receipt, needs 2"];
+    let expected =
+        ["S1 []a [x = 1]s", "S2 []a [x = 1]s", "S3 []a [x = 1]s", "1 saved; x = 1: 1 receipt, needs 2"];
     assert_eq!(log(&after(copied), ROOM), expected);
     let expected = ["S1 []a [x = 1]a", "S2 []a [x = 1]c", "S3 []a [x = 1]c", "2 saved; "];
     assert_eq!(log(&after(&format!("{copied}\ndeliver S2 -> S1")), ROOM), expected);
@@ -242,7 +283,8 @@ fn copies_do_not_save_a_write_but_receipts_do() {
 #[test]
 fn a_doomed_entry_does_not_shorten_what_is_saved() {
     let cluster = after("partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle\nheal");
-    let expected = ["S1 []a [x = 1]s", "S2 []a []a", "S3 []c []c", "2 saved; "];
+    let expected =
+        ["S1 []a [x = 1]s", "S2 []a []a", "S3 []c []c", "2 saved; can’t save x = 1: 1 receipt, needs 2"];
     assert_eq!(log(&cluster, ROOM), expected);
 }
 
@@ -261,7 +303,7 @@ fn a_repeat_and_its_original_show_their_commands_before_a_later_entry() {
 fn equal_logs_share_a_row_when_rows_are_short() {
     let cluster = after(&format!("SET x 1\n{HEARD}"));
     assert_eq!(
-        log(&cluster, Room { rows: 3, ..ROOM }),
+        log(&cluster, Room { rows: 2, ..ROOM }),
         ["S1 []a [x = 1]a", "S2S3 []a [x = 1]a", "2 saved; "]
     );
 }
@@ -296,8 +338,8 @@ fn a_change_of_members_reads_the_same_in_the_log_of_the_new_server() {
 #[test]
 fn a_joint_configuration_names_both_groups() {
     let cluster = after("set changes=book membership=joint\nreconfigure S2 S3");
-    assert_eq!(log(&cluster, ROOM)[0], "S1 []a [S1–3 → S2,3]s ✓");
-    assert_eq!(log(&cluster, ROOM)[3], "1 saved; needs old and new voters");
+    assert_eq!(log(&cluster, ROOM)[0], "S1 []a [S1–3 → S2,3]s");
+    assert_eq!(log(&cluster, ROOM)[3], "1 saved; entry 2: needs old and new voters");
 }
 
 #[test]
@@ -310,13 +352,6 @@ fn only_a_leader_that_is_not_overtaken_has_conflicts() {
     };
     assert_eq!(conflicts(""), [Some(Index(2)), None, None]);
     assert_eq!(conflicts("kill S2"), [None; 3]);
-}
-
-#[test]
-fn a_question_hides_what_an_entry_waits_for() {
-    let cluster = after("kill S2\nkill S3\nSET x 1\nsettle");
-    let last_line = |is_quiz| log(&cluster, Room { is_quiz, ..ROOM }).pop().unwrap();
-    assert_eq!([last_line(false), last_line(true)], ["1 saved; 1 receipt, needs 2", "1 saved; "]);
 }
 
 #[test]
@@ -353,7 +388,7 @@ fn a_write_stays_lost_when_another_gets_its_index_and_term() {
     let again = format!(
         "break new-disk-new-server\nSET x 1\nsettle\n{wipe}timeout S1\nsettle\nSET y 2\ndeliver c1 -> S1"
     );
-    assert_eq!(log(&after(&again), ROOM)[0], "S1 []a [y = 2]s ✓");
+    assert_eq!(log(&after(&again), ROOM)[0], "S1 []a [y = 2]s");
     let cluster = after(&format!("{again}\nsettle"));
     assert_eq!(log(&cluster, ROOM)[0], "S1 []a [y = 2]a");
     assert_eq!(super::narrate(&cluster).headline, "x = 1 was saved, and then lost.");

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use crate::activities::lesson::slide;
 use crate::activities::live;
+use crate::activities::slide::is_open as is_slide;
 use crate::commands;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::model::activity::Role;
@@ -206,7 +207,7 @@ fn describe_harm(page: &RunPage) -> Option<String> {
 
 /// Returns whether a lesson's headline has to report harm. A lesson may hide the red line, which reports harm elsewhere.
 pub fn is_about_harm(page: &RunPage) -> bool {
-    page.lesson().is_some() && !page.is_asking() && Alarm::of(page) != Alarm::None
+    (page.lesson().is_some() || is_slide(page)) && !page.is_asking() && Alarm::of(page) != Alarm::None
 }
 
 /// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.

@@ -50,7 +50,7 @@ pub fn current(page: &Page) -> Option<Stops<Action>> {
 }
 
 /// Returns an empty list, with controls that do what a clicker does.
-fn untitled(leave: Action) -> Stops<Action> {
+pub fn untitled(leave: Action) -> Stops<Action> {
     Stops {
         title: String::new(),
         summary: String::new(),

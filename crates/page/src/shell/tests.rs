@@ -48,6 +48,7 @@ pub(crate) mod script_runner;
 mod scripts;
 pub(crate) mod searching;
 mod sitting;
+mod slide;
 pub(crate) mod specimens;
 mod stage;
 mod story;

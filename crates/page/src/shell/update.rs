@@ -23,6 +23,7 @@ use crate::model::course::Course;
 use crate::model::event_list::EventList;
 use crate::model::input::Input;
 use crate::model::job::{self, Job};
+use crate::model::last_statement::last_event_id;
 use crate::model::layout::{Overlay, Tool};
 use crate::model::lesson::LessonState;
 use crate::model::msg::{Effect, Msg};
@@ -368,10 +369,14 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
         if run.tracks_real_time() || run.player.checked().cluster.is_replay() && !story::is_under_way(run) {
             return true;
         }
+        let seen = last_event_id(&run.player);
         if !lesson::show::advance(run, wall) {
             run.playback.advance(&mut run.player, wall);
         } else if !run.playback.playing {
             Navigator::new(run, role, cx).arrive_at_once();
+        }
+        if run.inside.guesses_first {
+            inside::stop_before_decision(run, cx.screen, seen);
         }
         run.caption.age(wall);
         if guide::tick(run, wall) {

@@ -11,6 +11,7 @@ use crate::model::last_statement::last_event_id;
 use crate::model::layout::Tool;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
+use crate::model::time::playback::Pause;
 use crate::raft::ServerId;
 use crate::raft::server::Effect;
 use crate::recording::{Moment, Player};
@@ -146,6 +147,9 @@ pub fn update(run: &mut Run, cx: &mut Context, msg: InsideAction) {
         }
         InsideAction::SwitchGuessing => {
             run.inside.guesses_first ^= true;
+            if run.inside.guesses_first && run.playback.playing && !run.is_live() {
+                run.playback.pause(Pause::Waiting);
+            }
             if run.inside.uncovered.take().is_some() {
                 run.inside.valid_at = None;
             }
@@ -224,6 +228,25 @@ fn follow_waiting(run: &mut Run, screen: &mut Screen, position: usize) {
     match release.sent().find(|packet| is_message(packet)) {
         Some(packet) => follow(run, screen, packet.id),
         None => visit(run, screen, shown.server, release.id),
+    }
+}
+
+/// With *Guess first*, takes playback back to just before the first decision that the server has made since the event
+/// `seen`. The decision that the class was already guessing may happen. Call it before the frame is drawn.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn stop_before_decision(run: &mut Run, screen: &mut Screen, seen: EventId) {
+    let Some(server) = current(run).map(|shown| shown.server) else { return };
+    let guessed = run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id));
+    let events = run.player.events();
+    let mut new = events.partition_point(|event| event.id <= seen)..events.len();
+    let has_checks =
+        |event| run.player.observe(event, server).is_some_and(|it| CloseUp::from(it).count_answers() > 0);
+    let decision = new.find_map(|at| {
+        let (event, _) = decisions::find_latest(&events[..=at], 1, Some(server))?;
+        (Some(event) != guessed && has_checks(event)).then_some(event)
+    });
+    if let Some(event) = decision {
+        approach(run, screen, server, event);
     }
 }
 

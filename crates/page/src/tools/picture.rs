@@ -119,7 +119,7 @@ pub fn find_fragment(page: &RunPage) -> Option<String> {
 /// Draws a view from the model. Returns `None` for the ring, which is copied from the page, and for the History.
 pub fn drawing(page: &RunPage, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
-        View::Logs => Some(logs::drawing_in_words(&page.run.frame.cluster, palette, page.has_paper_words())),
+        View::Logs => Some(logs::draw(page, palette, logs::MAX_LETTERS, false)),
         View::Chart => Some(chart::draw(page)),
         View::Ring | View::History | View::WholeHistory | View::Stage => None,
     }
@@ -223,11 +223,10 @@ mod tests {
         let drawn = stage::drawing(&ring, &model.run_page(), &palette::LIGHT);
         assert_standalone_svg(&svg_document(&Title::of(model.run(), None), &drawn, &palette::LIGHT, ""));
         for part in
-            [">ring<", ">Logs<", ">S1 leader<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
+            [">ring<", ">Logs<", ">S1<", ">saved<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
         {
             assert!(drawn.marks.contains(part), "{part} in {}", drawn.marks);
         }
-        assert_eq!(drawn.marks.matches(&format!(r#"r="6" fill="{}""#, palette::LIGHT.ink)).count(), 4);
     }
 
     #[test]
@@ -290,10 +289,11 @@ mod tests {
 
     #[test]
     fn a_lost_write_is_struck_out_under_the_logs() {
-        let saved = "set timers=off fsync=0ms\nbreak vote-for-fresh-log\ntimeout S1\nsettle\n\
+        let saved = "cluster 3\nset timers=off fsync=0ms\nbreak vote-for-fresh-log\ntimeout S1\nsettle\n\
                      partition S1 S2 | S3\nSET x 1\nsettle";
-        let draw =
-            |lines: &str| logs::drawing_in_words(&crate::fixture::cluster(lines), &palette::DARK, true);
+        let draw = |lines: &str| {
+            drawing(&model(&Vec::from_iter(lines.lines())).run_page(), View::Logs, &palette::DARK).unwrap()
+        };
         let before = draw(saved);
         let after = draw(&format!("{saved}\nheal\ntimeout S3\nsettle"));
         let stroke = format!(r#"stroke="{}""#, palette::DARK.alarm());

@@ -1,21 +1,21 @@
-//! Finds the place of the piece of wall on a cut link. It never touches a link that works, which would then look cut too.
+//! Finds the place of the short bar across a cut link. It never touches a link that works, which would then look cut too.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::sim::statement::Party;
-use crate::ui::draw::geometry::wall::{THICKNESS, Wall};
+use crate::ui::draw::geometry::wall::Wall;
 use crate::ui::draw::geometry::{Lane, Plan};
 
 /// How far to the right of its link a blocked direction is drawn, at scale 1.
 pub(crate) const BLOCKED_OFFSET: f64 = 14.0;
-/// The size of the bricks, relative to the bricks in the wall of a network split.
-pub(crate) const BRICK_SCALE: f64 = 0.75;
+/// The width of a bar at scale 1.
+pub(crate) const BAR_WIDTH: f64 = 4.0;
 
 /// Half the length of a piece at scale 1, in the order tried.
-const HALF_LENGTHS: [f64; 3] = [17.0, 11.0, 7.0];
+const HALF_LENGTHS: [f64; 3] = [13.0, 10.0, 7.0];
 /// The room between a piece and another link, at scale 1.
-const CLEARANCE: f64 = 3.0;
+const CLEARANCE: f64 = 5.0;
 /// The number of places that are tried on each side of a link's middle, and their distance as a fraction of the link.
 const PLACES_PER_SIDE: u8 = 14;
 const PLACE_STEP: f64 = 0.03;
@@ -34,7 +34,7 @@ pub(crate) struct Barrier {
     pub ends: (Party, Party),
     /// The way of the blocked messages, from their sender up to the barrier.
     pub approach: Lane,
-    /// `None` if the working links leave no room for a piece of wall.
+    /// `None` if the working links leave no room for a bar.
     pub wall: Option<Wall>,
     /// The factor for its lines.
     pub scale: f64,
@@ -103,7 +103,7 @@ impl Barrier {
                 to: lane.beside(share, (aside + half) * scale),
             }
         };
-        let half_width = THICKNESS * BRICK_SCALE * scale / 2.0;
+        let half_width = BAR_WIDTH * scale / 2.0;
         let room = half_width + CLEARANCE * scale;
         let find_place = |avoids_cut_links: bool, half: f64| {
             let is_avoided =
@@ -179,7 +179,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_brick_lies_on_a_working_link(servers in 3..10u16, size in 0..SIZES.len(), cuts: [(bool, bool); 32]) {
+        fn no_bar_lies_on_a_working_link(servers in 3..10u16, size in 0..SIZES.len(), cuts: [(bool, bool); 32]) {
             let (plan, links) = ring(servers, SIZES[size], &cuts);
             let working = links.iter().filter(|link| link.1 != (true, true));
             let lines: Vec<_> = working.map(|(ends, _)| (*ends, plan.link(ends.0, ends.1).unwrap())).collect();
@@ -188,7 +188,7 @@ mod tests {
                 for (ends, line) in &lines {
                     let nearest = (0..=200).map(|step| wall.distance(line.at(f64::from(step) / 200.0))).fold(f64::MAX, f64::min);
                     // A piece has square ends, and only an end faces its own link.
-                    let half_width = if *ends == link { 1.0 } else { THICKNESS * BRICK_SCALE * scale / 2.0 };
+                    let half_width = if *ends == link { 1.0 } else { BAR_WIDTH * scale / 2.0 };
                     prop_assert!(nearest > half_width, "{link:?} lies on {ends:?}");
                 }
             }
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn any_single_cut_among_up_to_six_servers_has_room_for_its_wall() {
+    fn any_single_cut_among_up_to_six_servers_has_room_for_its_bar() {
         for (servers, size) in (2..=6).flat_map(|servers| SIZES.map(|size| (servers, size))) {
             for nth in 0..usize::from(servers * (servers - 1) / 2) {
                 let cuts: Vec<_> = (0..15).map(|other| (other == nth, other == nth)).collect();

@@ -23,7 +23,7 @@ const MAX_SIDESTEPPING: usize = 32;
 impl Plan {
     /// Returns the scale of messages, which keeps their text readable when discs shrink.
     pub(crate) fn message_scale(&self) -> f64 {
-        (self.scale.font / 14.5).min(self.scale.k * 1.2).max(0.93)
+        self.scale.raise_for_text((self.scale.font / 14.5).min(self.scale.k * 1.2).max(0.93))
     }
 
     /// Returns the greatest width, at scale 1, that all messages of a broadcast from this server can have for their whole

@@ -1,4 +1,4 @@
-//! Lays out the clients' cards, a speech bubble, and a partition's walls and verdicts (signs such as `Can save`).
+//! Lays out the clients' cards, a speech bubble, and a split's walls and verdicts (signs such as `Can save`).
 
 mod places;
 
@@ -11,10 +11,11 @@ use crate::ui::draw::geometry::placement::Obstacles;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, Wall};
 use crate::ui::draw::geometry::{
-    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_RADIUS, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
+    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_RADIUS, Plan, Point, Scale, Size, TAG_SIZE,
+    TIMER_RADIUS, Venue, curve,
 };
 
-/// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
+/// Maximum number of partition groups that get a sign.
 const MAX_SIGNS: usize = 5;
 /// Maximum number of clients drawn as cards during a partition. With more, all are small chips.
 const MAX_CARDS: usize = 4;
@@ -35,8 +36,8 @@ const MAX_HEADROOM_EM: f64 = 2.8;
 pub struct LayoutInput {
     /// The size of the stage.
     pub size: Size,
-    /// Whether it is shown on a projector.
-    pub presenting: bool,
+    /// Where it is shown.
+    pub venue: Venue,
     /// Whether clients are cards, where those fit.
     pub client_cards: bool,
     /// All servers, in order.
@@ -71,8 +72,8 @@ impl Layout {
     }
 
     fn for_text(input: &LayoutInput, text_scale: f64) -> Layout {
-        let LayoutInput { size, presenting, client_cards, servers, clients, groups, .. } = input;
-        let scale = Scale::for_text(*size, servers.len(), *presenting, text_scale);
+        let LayoutInput { size, venue, client_cards, servers, clients, groups, .. } = input;
+        let scale = Scale::for_text(*size, servers.len(), *venue, text_scale);
         if groups.is_empty() {
             let mut plan = Plan::with_scale(*size, scale, servers, clients);
             let cards =
@@ -131,22 +132,11 @@ impl Layout {
     fn of_split(input: &LayoutInput, scale: Scale) -> Layout {
         let LayoutInput { clients, client_groups, .. } = input;
         let has_sides = clients.len() == client_groups.len();
-        let insets =
-            if input.size.is_cramped() && input.servers.len() > 3 { &RING_INSETS[..2] } else { &RING_INSETS };
-        let arrange =
-            |inset: &f64| Layout::with_walls(input, scale, if has_sides { &[] } else { clients }, *inset);
-        let mut rings: Vec<Layout> = insets.iter().map(arrange).collect();
-        // Reject a narrower ring if it shrinks the discs below `MIN_RADIUS`, or further when they are already smaller. A class
-        // must be able to read the servers from afar, so there the clients give way sooner.
-        let widest = rings[0].plan.scale.radius;
-        let min_radius =
-            MIN_RADIUS.max(if input.presenting { MIN_PRESENTED_SHARE * widest } else { 0.0 }).min(widest);
-        rings.retain(|ring| ring.plan.scale.radius >= min_radius);
-        // Counts matter more than a wide ring, so begin with the widest ring that has nearly the most room for them.
-        let ratings: Vec<usize> = rings.iter().map(Layout::rate_room_for_counts).collect();
-        let best = ratings.iter().copied().max().unwrap_or(0);
-        rings.rotate_left(ratings.iter().position(|rating| rating + 1 >= best).unwrap_or(0));
-
+        let tags = if has_sides { &[][..] } else { clients };
+        let mut rings = match wall::separate(input.size, scale, &input.servers, &input.groups) {
+            Some(split) => vec![Layout::with_walls(input.size, split, tags)],
+            None => Layout::list_regrouped_rings(input, scale, tags),
+        };
         let (mut with_small_type, mut without_cards) = (None, None);
         for ring in &rings {
             let layout = ring.clone().with_signs();
@@ -172,8 +162,28 @@ impl Layout {
         })
     }
 
-    /// Lays out a split's servers and walls. `inset` is the fraction of the width that the ring leaves free on each side.
-    fn with_walls(input: &LayoutInput, usual: Scale, tags: &[ClientId], inset: f64) -> Layout {
+    /// Returns rings of several widths in which the servers have regrouped, the best first.
+    fn list_regrouped_rings(input: &LayoutInput, scale: Scale, tags: &[ClientId]) -> Vec<Layout> {
+        let insets =
+            if input.size.is_cramped() && input.servers.len() > 3 { &RING_INSETS[..2] } else { &RING_INSETS };
+        let arrange =
+            |inset: &f64| Layout::with_walls(input.size, Layout::regroup(input, scale, *inset), tags);
+        let mut rings: Vec<Layout> = insets.iter().map(arrange).collect();
+        // Reject a narrower ring if it shrinks the discs below `MIN_RADIUS`, or further when they are already smaller. A class
+        // must be able to read the servers from afar, so there the clients give way sooner.
+        let widest = rings[0].plan.scale.radius;
+        let share = if input.venue == Venue::Screen { 0.0 } else { MIN_PRESENTED_SHARE };
+        let min_radius = MIN_RADIUS.max(share * widest).min(widest);
+        rings.retain(|ring| ring.plan.scale.radius >= min_radius);
+        // Counts matter more than a wide ring, so begin with the widest ring that has nearly the most room for them.
+        let ratings: Vec<usize> = rings.iter().map(Layout::rate_room_for_counts).collect();
+        let best = ratings.iter().copied().max().unwrap_or(0);
+        rings.rotate_left(ratings.iter().position(|rating| rating + 1 >= best).unwrap_or(0));
+        rings
+    }
+
+    /// Regroups a split's servers. `inset` is the fraction of the width that the ring leaves free on each side.
+    fn regroup(input: &LayoutInput, usual: Scale, inset: f64) -> Split {
         let LayoutInput { size, servers, groups, .. } = input;
         // The wall takes one side of the uppermost server and a link the other, so its count needs room above.
         // On a phone, the lower ring would bring that count too near to the next server's label.
@@ -185,9 +195,11 @@ impl Layout {
             usual.with_radius(usual.radius.min((usual.radius * lower.height / size.height).max(MIN_RADIUS)));
         let inner = Size { width: size.width * (1.0 - 2.0 * inset), ..lower };
         let corner = Point { x: size.width * inset, y: top };
-        let Split { scale, positions, floors, walls } =
-            wall::arrange(inner, corner.x, scale, servers, groups).moved_by(corner);
-        let plan = Rc::new(Plan::with_places(*size, scale, positions, tags));
+        wall::regroup(inner, corner.x, scale, servers, groups).moved_by(corner)
+    }
+
+    fn with_walls(size: Size, Split { scale, positions, floors, walls }: Split, tags: &[ClientId]) -> Layout {
+        let plan = Rc::new(Plan::with_places(size, scale, positions, tags));
         let mut layout = Layout { plan, cards: Vec::new(), walls, floors, verdict_boxes: Vec::new() };
         layout.route_links();
         layout
@@ -298,8 +310,12 @@ impl Layout {
 
 /// Returns the size of a verdict that has room.
 pub(crate) fn sign_size(scale: Scale) -> Size {
-    let (width, height) = if scale.beside { (9.0, 2.9) } else { (8.4, 2.5) };
-    Size { width: width * scale.font, height: height * scale.font }
+    Size { width: 7.2 * scale.font, height: 2.3 * scale.font }
+}
+
+/// Returns whether a client's box is a chip, which has room only for its name and a few letters.
+pub(crate) fn is_chip(card: Rect, scale: Scale) -> bool {
+    card.size.height <= TAG_SIZE.height * scale.raise_for_text(1.0)
 }
 
 /// Returns the size of a client's card that has room.

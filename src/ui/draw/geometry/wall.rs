@@ -1,27 +1,29 @@
-//! Arranges the groups of a split network on the ring, with walls between them.
+//! Places the walls of a split network. A wall is a straight piece of the dashed line between the groups.
 //!
-//! Each group gets one arc of the ring, so servers swap places if a group's members aren't neighbours. The gaps between
-//! the arcs widen, and then the discs shrink, until the walls fit. Two groups have one straight wall; more have
-//! walls that meet at a hub.
+//! Two groups have one wall; more have walls that meet at a hub. The servers stay where they are if such walls can separate
+//! them. Otherwise they regroup: each group gets one arc of the ring, so servers swap places if a group's members aren't
+//! neighbours. The gaps between the arcs widen, and then the discs shrink, until the walls fit.
 
 use std::collections::BTreeMap;
 
 use crate::raft::ServerId;
-use crate::ui::draw::geometry::label::{label_box, move_off_discs};
+use crate::ui::draw::geometry::label::{label_box, move_off_discs, role_box};
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{MIN_RADIUS, Point, Scale, ServerPosition, Size, ellipse};
+use crate::ui::draw::geometry::{MIN_RADIUS, Point, Scale, ServerPosition, Size, TIMER_RADIUS, ellipse};
 
 /// Extra room between two groups, as a multiple of the distance between neighbours, in the order tried.
 const GROUP_GAPS: [f64; 9] = [0.12, 0.25, 0.45, 0.7, 1.0, 1.5, 2.2, 3.2, 4.5];
 /// Discs shrink no further than this just to keep the walls off their labels.
 const MIN_SCALE_FOR_LABELS: f64 = 0.72;
-/// Thickness of a wall at scale 1.
-pub const THICKNESS: f64 = 14.0;
+/// Where a wall crosses the link between two neighbours on different sides, as a fraction of the link, in the order tried.
+const CROSSINGS: [f64; 5] = [0.5, 0.6, 0.4, 0.7, 0.3];
+/// The width of the strip that a wall keeps free, at scale 1.
+pub const THICKNESS: f64 = 8.0;
 
-/// A straight piece of wall.
+/// A straight line between two points.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Wall {
-    /// The end at which the wall's animation starts.
+    /// One end: the left one, or the hub.
     pub from: Point,
     /// The other end.
     pub to: Point,
@@ -36,6 +38,14 @@ impl Wall {
     /// Returns whether it touches none of these boxes.
     fn avoids(self, boxes: &[Rect], scale: Scale) -> bool {
         boxes.iter().all(|rect| rect.line_overlap(self.from, self.to, THICKNESS * scale.k * 0.7) == 0.0)
+    }
+
+    /// Returns whether it touches neither a disc at one of these centres, nor that disc's timer.
+    fn avoids_discs(self, groups: &[Vec<Point>], scale: Scale) -> bool {
+        groups
+            .iter()
+            .flatten()
+            .all(|at| self.distance(*at) > scale.radius * TIMER_RADIUS + THICKNESS * scale.k / 2.0)
     }
 
     /// Returns where the line from `start` to `end` crosses the wall, as a fraction of its length, or `None` if it
@@ -57,9 +67,37 @@ pub(super) struct Split {
     pub walls: Vec<Wall>,
 }
 
-/// Arranges two or more groups, which together hold all `servers` and are ordered by their first server. A label may
+/// Puts walls between two or more groups, and leaves all `servers` in their usual places. Returns `None` if a group's
+/// members aren't neighbours, or if the walls have no room.
+pub(super) fn separate(
+    size: Size,
+    scale: Scale,
+    servers: &[ServerId],
+    groups: &[Vec<ServerId>],
+) -> Option<Split> {
+    let places = ellipse::server_positions(size, scale, servers.len());
+    let group_at =
+        |seat: usize| groups.iter().position(|group| group.contains(&servers[seat % servers.len()]));
+    let mut arcs = Vec::new();
+    let mut floors = vec![Vec::new(); groups.len()];
+    for first in (1..=servers.len()).filter(|seat| group_at(*seat) != group_at(seat - 1)) {
+        let group = group_at(first)?;
+        let seats = first..first + groups[group].len();
+        floors[group] = seats.map(|seat| places[seat % places.len()].at).collect();
+        arcs.push(floors[group].clone());
+    }
+    if arcs.len() != groups.len() {
+        return None;
+    }
+    let labels: Vec<Rect> = places.iter().map(|place| role_box(place, scale)).collect();
+    let mut attempts = CROSSINGS.into_iter().map(|crossing| walls(&arcs, crossing, &labels, size, scale));
+    let walls = attempts.find(|walls| walls.iter().all(|wall| wall.avoids_discs(&arcs, scale)))?;
+    Some(Split { scale, positions: servers.iter().copied().zip(places).collect(), floors, walls })
+}
+
+/// Regroups two or more groups, which together hold all `servers` and are ordered by their first server. A label may
 /// reach `margin` beyond the box on each side.
-pub(super) fn arrange(
+pub(super) fn regroup(
     size: Size,
     margin: f64,
     scale: Scale,
@@ -79,7 +117,7 @@ pub(super) fn arrange(
         let floors: Vec<Vec<Point>> =
             groups.iter().map(|group| group.iter().map(|id| places[id].at).collect()).collect();
         let labels: Vec<Rect> = places.values().map(|place| label_box(place, scale, servers.len())).collect();
-        let walls = walls(&floors, &labels, size, scale);
+        let walls = walls(&floors, 0.5, &labels, size, scale);
         let is_legible =
             shrink < MIN_SCALE_FOR_LABELS || walls.iter().all(|wall| wall.avoids(&labels, scale));
         (are_apart && is_legible, Split { walls, scale, positions: places, floors })
@@ -103,7 +141,7 @@ impl Split {
         self
     }
 
-    /// Returns whether the walls are clear of every group's shaded area.
+    /// Returns whether the walls keep their distance from every group.
     fn has_room(&self) -> bool {
         let room = self.scale.floor_radius() + THICKNESS * self.scale.k * 0.7;
         self.floors.iter().all(|floor| {
@@ -127,9 +165,15 @@ fn rim_fractions(groups: &[Vec<ServerId>], wrapped: usize, gap: f64) -> Vec<f64>
     steps.iter().map(|step| step / rim + turn).collect()
 }
 
-fn walls(floors: &[Vec<Point>], labels: &[Rect], size: Size, scale: Scale) -> Vec<Wall> {
+/// Returns the walls between groups that follow each other clockwise. With two groups, a `crossing` above a half moves the
+/// wall away from the first group.
+fn walls(floors: &[Vec<Point>], crossing: f64, labels: &[Rect], size: Size, scale: Scale) -> Vec<Wall> {
     let neighbours = floors.iter().zip(floors.iter().cycle().skip(1));
-    let gaps: Vec<Point> = neighbours.map(|(one, next)| one[one.len() - 1].toward(next[0], 0.5)).collect();
+    let shares = [crossing, 1.0 - crossing].into_iter().cycle();
+    let gaps: Vec<Point> = neighbours
+        .zip(shares)
+        .map(|((one, next), share)| one[one.len() - 1].toward(next[0], share))
+        .collect();
     let hub = centre(&gaps);
     let margin = THICKNESS * scale.k * 0.6;
     let is_inside = |at: &Point| {
@@ -139,7 +183,10 @@ fn walls(floors: &[Vec<Point>], labels: &[Rect], size: Size, scale: Scale) -> Ve
         let beyond = |step: u8| {
             hub.toward(gap, 1.0 + f64::from(step) * 0.2 * scale.radius.max(24.0) / hub.distance(gap).max(1.0))
         };
-        let is_free = |to: &Point| is_inside(to) && Wall { from: gap, to: *to }.avoids(labels, scale);
+        let is_free = |to: &Point| {
+            let end = Wall { from: gap, to: *to };
+            is_inside(to) && end.avoids(labels, scale) && end.avoids_discs(floors, scale)
+        };
         (0..=11).rev().map(beyond).find(is_free).unwrap_or(gap)
     };
     let straight = |from, to| vec![Wall { from: extend(from), to: extend(to) }];
@@ -154,8 +201,8 @@ fn walls(floors: &[Vec<Point>], labels: &[Rect], size: Size, scale: Scale) -> Ve
     }
 }
 
-/// Returns whether a point is at most `margin` away from the convex polygon with these `corners`, in any order.
-pub(crate) fn is_on_floor(point: Point, corners: &[Point], margin: f64) -> bool {
+/// Returns how far a point is from the convex polygon with these `corners`, in any order; zero if it is inside.
+pub(crate) fn distance_to_floor(point: Point, corners: &[Point]) -> f64 {
     let lines = || corners.iter().flat_map(|from| corners.iter().map(|to| Wall { from: *from, to: *to }));
     let turn = |line: Wall, at: Point| {
         (line.to.x - line.from.x) * (at.y - line.from.y) - (line.to.y - line.from.y) * (at.x - line.from.x)
@@ -163,7 +210,10 @@ pub(crate) fn is_on_floor(point: Point, corners: &[Point], margin: f64) -> bool 
     // A line is an edge if no corner is to its left. A point is outside if it is to the left of any edge.
     let is_beyond =
         |line: Wall| turn(line, point) < 0.0 && corners.iter().all(|corner| turn(line, *corner) >= 0.0);
-    lines().any(|line| line.distance(point) <= margin) || corners.len() > 2 && !lines().any(is_beyond)
+    if corners.len() > 2 && !lines().any(is_beyond) {
+        return 0.0;
+    }
+    lines().map(|line| line.distance(point)).fold(f64::INFINITY, f64::min)
 }
 
 /// Returns the mean of some points.

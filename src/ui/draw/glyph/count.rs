@@ -1,4 +1,4 @@
-//! A count of votes or receipts: a cell for each voter, and a bar where the majority is reached.
+//! A count of votes or receipts: a circle for each voter, and a bar where the majority is reached.
 
 use yew::prelude::*;
 
@@ -33,11 +33,11 @@ pub(crate) enum Detail {
     Digits,
 }
 
-/// The width of a cell with a name, of a dot's cell, and of the bar with the space around it, in em.
-const NAMED_CELL: f64 = 1.8;
-const DOT_CELL: f64 = 0.92;
-const BAR: f64 = 0.5;
-const HEIGHT: f64 = 1.6;
+/// The diameters of a cell with a name and of a dot, the space between two cells, and the bar with its space, in em.
+const NAMED_CELL: f64 = 1.9;
+const DOT_CELL: f64 = 0.8;
+const GAP: f64 = 0.22;
+const BAR: f64 = 0.45;
 /// The width of a count in digits, in em.
 const DIGITS_WIDTH: f64 = 2.1;
 
@@ -56,24 +56,22 @@ impl CountMark {
         if self.lead.is_empty() { 0.0 } else { text_width(self.lead, font).max(2.2 * font) + 0.3 * font }
     }
 
-    /// Returns the width of each cell to the left of the bar that marks the majority.
+    /// Returns the diameter of a cell.
     fn cell(&self, font: f64) -> f64 {
         font * if self.detail == Detail::Names { NAMED_CELL } else { DOT_CELL }
+    }
+
+    /// Returns how far the left edge of the `nth` cell is from the first cell's.
+    fn offset(&self, nth: usize, font: f64) -> f64 {
+        nth as f64 * (self.cell(font) + GAP * font) + if nth < self.needed { 0.0 } else { BAR * font }
     }
 
     pub fn size(&self, font: f64) -> Size {
         let width = match self.detail {
             Detail::Digits => DIGITS_WIDTH * font,
-            Detail::Names | Detail::Dots => {
-                self.needed as f64 * self.cell(font)
-                    + (BAR + DOT_CELL * (self.voters - self.needed) as f64) * font
-                    + 3.0
-            }
+            Detail::Names | Detail::Dots => self.offset(self.voters, font) - GAP * font,
         };
-        Size {
-            width: self.lead_width(font) + width,
-            height: font * if self.detail == Detail::Names { HEIGHT } else { 1.3 },
-        }
+        Size { width: self.lead_width(font) + width, height: self.cell(font) + 0.6 * font }
     }
 
     /// Draws the count from the origin to the right, centred on the x axis.
@@ -85,26 +83,20 @@ impl CountMark {
     /// in the legend for a real count.
     pub fn draw_sample(&self, font: f64) -> Html {
         let (left, Size { width, height }) = (self.lead_width(font), self.size(font));
-        let class = classes!(
-            "count",
-            (self.got.len() >= self.needed).then_some("full"),
-            self.is_pre.then_some("pre")
-        );
-        let track = if self.detail == Detail::Digits {
-            width - left
-        } else {
-            self.needed as f64 * self.cell(font) + 3.0
+        let bar = left + self.offset(self.needed, font) - (BAR + GAP) / 2.0 * font;
+        let strip = |class: &'static str, share: f64| {
+            html! { <rect {class} x={px(left)} y={px(1.0 - height / 2.0)} width={px(share * (width - left))} height={px(height - 2.0)} rx="4" /> }
         };
         html! {
-            <g {class} font-size={px(font)}>
+            <g class={classes!("count", self.is_pre.then_some("pre"))} font-size={px(font)}>
                 if !self.lead.is_empty() { <text class="plain" y={px(font * 0.35)}>{ self.lead }</text> }
-                <rect class="track" x={px(left)} y={px(1.0 - height / 2.0)} width={px(track)} height={px(height - 2.0)} rx="4" />
                 if self.detail == Detail::Digits {
-                    <rect class="share" x={px(left)} y={px(1.0 - height / 2.0)} width={px(track * (self.got.len() as f64 / self.needed as f64).min(1.0))} height={px(height - 2.0)} rx="4" />
-                    <text class="digits" x={px(left + track / 2.0)} y={px(font * 0.36)} text-anchor="middle">{ self.digits() }</text>
+                    { strip("track", 1.0) }
+                    { strip("share", (self.got.len() as f64 / self.needed as f64).min(1.0)) }
+                    <text class="digits" x={px((left + width) / 2.0)} y={px(font * 0.36)} text-anchor="middle">{ self.digits() }</text>
                 } else {
-                    <path class="bar" d={format!("M{} {}v{}", px(left + track + font * BAR / 3.0), px(-height / 2.0), px(height))} stroke-width={px(font / 5.0)} />
-                    <g>{ for (0..self.voters).map(|nth| self.draw_cell(nth, left + 1.5, font)) }</g>
+                    <path class="bar" d={format!("M{} {}v{}", px(bar), px(2.0 - height / 2.0), px(height - 4.0))} stroke-width={px(font / 6.5)} />
+                    <g>{ for (0..self.voters).map(|nth| self.draw_cell(nth, left, font)) }</g>
                 }
             </g>
         }
@@ -112,26 +104,19 @@ impl CountMark {
 
     fn draw_cell(&self, nth: usize, left: f64, font: f64) -> Html {
         let (cell, name) = (self.cell(font), self.got.get(nth));
-        let x = left
-            + match nth.checked_sub(self.needed) {
-                None => (nth as f64 + 0.5) * cell,
-                Some(after) => {
-                    self.needed as f64 * cell + 1.5 + font * (BAR + DOT_CELL * (after as f64 + 0.5))
-                }
-            };
+        let x = left + self.offset(nth, font) + cell / 2.0;
         if name.is_none() && nth + self.refused >= self.voters {
-            let place = svg_translate_and_scale(Point { x, y: 0.0 }, font / 16.0);
+            let place = svg_translate_and_scale(Point { x, y: 0.0 }, (cell + font) / 28.0);
             return html! { <path class="ink-line" d={CROSS} stroke-width="2" transform={place} /> };
         }
-        let class = if name.is_some() { "cell got" } else { "cell" };
-        if self.detail != Detail::Names || nth >= self.needed {
-            return html! { <circle {class} cx={px(x)} cy="0" r={px(font * 0.33)} /> };
-        }
-        let (width, height) = (cell - 2.0, font * HEIGHT - 6.0);
+        let class = classes!("cell", name.map(|_| "got"), (nth >= self.needed).then_some("spare"));
+        let line = (font / 9.0).max(1.3);
         html! {
             <g>
-                <rect {class} x={px(x - width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(height / 2.0)} />
-                <text class="on-badge" x={px(x)} y={px(font * 0.36)} text-anchor="middle">{ name.cloned().unwrap_or_default() }</text>
+                <circle {class} cx={px(x)} r={px((cell - line) / 2.0)} stroke-width={px(line)} />
+                if let Some(name) = name.filter(|_| self.detail == Detail::Names) {
+                    <text class="on-badge" x={px(x)} y={px(font * 0.36)} text-anchor="middle">{ name.clone() }</text>
+                }
             </g>
         }
     }

@@ -1,12 +1,11 @@
-//! Draws a link as a thin line, which is dashed if the link is slow. A cut link is drawn as a piece of wall. If only
-//! one direction is cut, the line stays, and an arrow beside the line runs into the wall.
+//! Draws a link as a thin line, which is dashed if the link is slow. A cut link has a bar across it. If only
+//! one direction is cut, the line stays, and an arrow beside the line runs into the bar.
 
 use yew::prelude::*;
 
 use crate::sim::statement::{Ends, Party};
-use crate::ui::draw::geometry::barrier::{self, BRICK_SCALE, Barrier};
+use crate::ui::draw::geometry::barrier::{self, BAR_WIDTH, Barrier};
 use crate::ui::draw::geometry::{Lane, Plan};
-use crate::ui::draw::glyph::wall::wall;
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::words::language::phrase;
 
@@ -77,7 +76,7 @@ pub(crate) fn link_with_barrier(
         selected.then_some("selected")
     );
     let key = mark.name();
-    let d = plan.link(mark.ends.0, mark.ends.1)?.path(0.0, 1.0);
+    let d = plan.line(mark.ends.0, mark.ends.1)?.path(0.0, 1.0);
     Some(html! {
         <g key={key.clone()} {class}>
             <path class="line" d={d.clone()} stroke-dasharray={mark.dashes()} />
@@ -87,13 +86,13 @@ pub(crate) fn link_with_barrier(
     })
 }
 
-/// Draws the piece of wall that cuts a link, and for a one-way cut the arrow that runs into it. Where no piece has room, a
+/// Draws the bar that cuts a link, and for a one-way cut the arrow that runs into it. Where no bar has room, a
 /// small cross takes its place.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_barrier(mark: &LinkMark, barrier: &Barrier) -> Html {
     let Barrier { approach, wall: piece, scale: k, .. } = *barrier;
     let stop = match piece {
-        Some(piece) => wall(piece, k * BRICK_SCALE),
+        Some(piece) => html! { <path class="ink-line" d={piece.path()} stroke-width={px(BAR_WIDTH * k)} /> },
         None => {
             html! { <path class="blocked" d="M-5-5L5 5M-5 5L5-5" transform={svg_translate_and_scale(approach.end, k)} /> }
         }

@@ -35,6 +35,8 @@ pub struct ServerMark {
     pub clock: Option<u32>,
     /// Whether its disk was made slower than the others.
     pub has_slow_disk: bool,
+    /// Whether it is drawn lighter, because the caption is about others.
+    pub is_dim: bool,
 }
 
 /// The role of a server.
@@ -89,9 +91,6 @@ impl ServerMark {
 /// The smallest radii of discs with room for `S25`, and for a term under the name.
 const MIN_RADIUS_FOR_NAME: f64 = 13.0;
 const MIN_RADIUS_FOR_TERM: f64 = 16.0;
-/// The radius of a leader's disc, relative to the other discs. The larger disc reaches into the space where other
-/// servers show their election timers.
-const LEADER_RADIUS: f64 = 1.12;
 
 /// Draws a server with its name and term. `fill` is the percentage of the log that a new server has.
 pub(crate) fn named_disc(
@@ -106,10 +105,11 @@ pub(crate) fn named_disc(
         hue(mark.term),
         role_class(mark.role),
         (!mark.member).then_some("outside"),
+        mark.is_dim.then_some("is-dim"),
         fill.map(|_| "filling")
     );
     html! {
-        <g key={mark.id.to_string()} {class} transform={svg_translate(at)}>
+        <g key={mark.id.to_string()} {class} data-disc={mark.id.to_string()} transform={svg_translate(at)}>
             { body(mark.role, scale, selected) }
             <g>{ for fill.map(|percent| draw_unfilled(percent, scale.radius - rim_width(scale))) }</g>
             { badges(mark, scale) }
@@ -136,14 +136,14 @@ pub(crate) fn role_class(role: RoleMark) -> &'static str {
 }
 
 fn rim_width(scale: Scale) -> f64 {
-    (scale.radius / 7.5).max(2.5)
+    (scale.radius / 11.0).max(2.5)
 }
 
 /// Draws a disc without text or badges, inside an element that has the [`role_class`].
 pub(crate) fn body(role: RoleMark, scale: Scale, selected: bool) -> Html {
     let (radius, line) = (scale.radius, 2.0 * scale.k.max(0.7));
     let (r, width) = match role {
-        RoleMark::Leader => (radius * LEADER_RADIUS, line),
+        RoleMark::Leader => (radius - line / 2.0, line),
         RoleMark::None => (radius, line * 0.8),
         RoleMark::Follower | RoleMark::Learner | RoleMark::Candidate(_) => {
             (radius - rim_width(scale) / 2.0, rim_width(scale))
@@ -181,11 +181,15 @@ pub(crate) fn has_room_for_term(scale: Scale) -> bool {
 
 /// Draws the name inside a disc, and under the name the term, in the longest wording that fits. The term's font never
 /// gets much smaller than that of the labels, so that it can be read from the back of a lecture hall.
-fn name(id: ServerId, term: Option<Term>, Scale { radius, font, .. }: Scale) -> Html {
+fn name(id: ServerId, term: Option<Term>, scale: Scale) -> Html {
+    let Scale { radius, font, .. } = scale;
     let smallest = if font < PRESENTED_FONT { 12.0 } else { 0.9 * PRESENTED_FONT };
     let small = (radius * 0.36).max(smallest);
-    let large =
-        (radius * 0.57).max((radius * 0.66).min(17.0)).max(if term.is_some() { smallest } else { 12.0 });
+    let large = (radius * 0.57).max((radius * 0.66).min(17.0)).max(if term.is_some() {
+        smallest
+    } else {
+        scale.min_font()
+    });
     let name = if radius < MIN_RADIUS_FOR_NAME { id.0.to_string() } else { id.to_string() };
     let y = large * 0.36 - if term.is_some() { small * 0.5 } else { 0.0 };
     let term = term.map(|term| {
@@ -206,7 +210,7 @@ fn badges(mark: &ServerMark, scale: Scale) -> Html {
         <g>
             <g>{ if mark.state == StateMark::Paused { pause_badge(edge, scale.k) } else { Html::default() } }</g>
             <g>{ mark.writing.map(|held| disk_badge(held, edge, scale.k)).unwrap_or_default() }</g>
-            <g>{ mark.clock.map(|percent| clock_badge(percent, edge, scale.k)).unwrap_or_default() }</g>
+            <g>{ mark.clock.map(|percent| clock_badge(percent, edge, scale.raise_for_text(scale.k))).unwrap_or_default() }</g>
         </g>
     }
 }
@@ -270,7 +274,7 @@ pub fn group_letter(place: ServerPosition, scale: Scale, letter: char) -> Html {
     let edge = scale.radius * TIMER_RADIUS;
     let at = Point { x: place.at.x + 0.72 * edge, y: place.at.y - 0.72 * edge };
     html! {
-        <g transform={svg_translate_and_scale(at, scale.k.max(0.8))}>
+        <g transform={svg_translate_and_scale(at, scale.raise_for_text(scale.k.max(0.8)))}>
             <rect class="badge" x="-11" y="-11" width="22" height="22" rx="4" />
             <text class="on-badge" y="5" font-size="14" text-anchor="middle">{ letter.to_string() }</text>
         </g>

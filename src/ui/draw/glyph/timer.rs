@@ -1,7 +1,7 @@
-//! The ring of an election timer. The full circle is the longest timeout; the arc is the time left.
+//! The arc of an election timer, which shows the time left. A full circle is the longest timeout.
 //!
-//! The arc is one dash whose offset changes, so it needs no new path. A stopped timer is dotted all round, and the
-//! track moves over it.
+//! The arc is one dash whose offset changes, so it needs no new path. A stopped timer is dotted all round, and an
+//! arc in the colour of the background hides the time that has passed.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::ui::draw::geometry::{Point, Scale, TIMER_RADIUS};
 use crate::ui::draw::glyph::{px, svg_translate};
 
 /// The width of the ring at scale 1.
-pub(crate) const WIDTH: f64 = 4.2;
+pub(crate) const WIDTH: f64 = 2.2;
 
 /// Draws a timer with the fraction `left` remaining.
 pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
@@ -21,17 +21,11 @@ pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
     }
 }
 
-/// Draws the static part of a timer.
+/// Draws the static part of a timer, which only a stopped timer has.
 pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
-    let r = px(scale.radius * TIMER_RADIUS);
-    let width = px(WIDTH * scale.k);
-    let stale = stale.then(|| {
-        html! { <circle class="left stale" r={r.clone()} stroke-width={width.clone()} /> }
-    });
     html! {
         <g transform={svg_translate(at)}>
-            <circle class="track" r={r.clone()} stroke-width={width.clone()} />
-            { for stale }
+            if stale { <circle class="left stale" r={px(scale.radius * TIMER_RADIUS)} stroke-width={px(WIDTH * scale.k)} /> }
         </g>
     }
 }
@@ -43,7 +37,7 @@ pub fn moving_arc(at: Point, scale: Scale, stale: bool) -> Html {
     let d = format!("M0 {}{}{}", px(-r), half(2.0 * r), half(-2.0 * r));
     html! {
         <path class={if stale { "track" } else { "left" }} {d} transform={svg_translate(at)}
-            stroke-width={px(WIDTH * scale.k)} pathLength="1" stroke-dasharray="1 1" />
+            stroke-width={px(WIDTH * scale.k + f64::from(u8::from(stale)))} pathLength="1" stroke-dasharray="1 1" />
     }
 }
 

@@ -48,7 +48,14 @@ pub(super) fn use_ends(props: &Props, paint: &Paint) -> Html {
         if room.style.is_upright() { Point { x: across, y: along } } else { Point { x: along, y: across } }
     };
     let radius = f64::from(room.radius);
-    let scale = Scale { radius, font: 13.0, k: (radius / 34.0).max(0.5), beside: false, roles: false };
+    let scale = Scale {
+        radius,
+        font: 13.0,
+        k: (radius / 34.0).max(0.5),
+        beside: false,
+        roles: false,
+        is_slide: false,
+    };
     let is_chosen = |id: ServerId| {
         props
             .picked

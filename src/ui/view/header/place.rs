@@ -64,7 +64,7 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'st
     let has_list = !(stops.list.is_empty() && stops.extras.is_empty());
     let position = stops.position.map(|(current, all)| format!("{current} / {all}"));
     html! {
-        <div class={classes!("activity", detour.map(|_| "is-detour"))}>
+        <div class={classes!("activity", detour.map(|_| "is-detour"), (!items.is_empty()).then_some("has-items"))}>
             { way_back(&stops.leave, destination, send) }
             <div class="place">
                 <button class="btn plain" disabled={!has_list} aria-expanded={has_list.then(|| is_open.to_string())} onclick={move |_| handle.set(!*handle)}>

@@ -32,7 +32,7 @@ impl Piece {
 /// Draws the line, and returns it with the classes that make room for it; `None` if there is nothing to say.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage) -> Option<(Html, String)> {
-    let pieces = list_pieces(page);
+    let pieces = list_pieces(page, true);
     if pieces.is_empty() {
         return None;
     }
@@ -46,13 +46,21 @@ pub(crate) fn view(page: &RunPage) -> Option<(Html, String)> {
     Some((html! { <p class="assumed">{ for pieces.into_iter().map(draw) }</p> }, classes))
 }
 
-fn list_pieces(page: &RunPage) -> Vec<Piece> {
+/// Returns the line for a slide's footer; `None` if there is nothing to say. The rules that are off are beside the title.
+pub(crate) fn describe_for_footer(page: &RunPage) -> Option<String> {
+    let pieces = list_pieces(page, false);
+    let (opening, rest) = pieces.split_first()?;
+    Some(format!("{} {}", opening.text(), Vec::from_iter(rest.iter().map(Piece::text)).join(", ")))
+}
+
+fn list_pieces(page: &RunPage, names_rules_off: bool) -> Vec<Piece> {
     let Some(lesson_state) = page.lesson().filter(|lesson| lesson.is_loaded()) else { return Vec::new() };
     let mut pieces = Vec::new();
     for (rule, is_on) in options::list_rules(lesson_state, &page.run.frame.cluster) {
         let words = match is_on {
             true => phrase!("lesson.options.rule_on", rule = name_rule(rule)),
-            false => phrase!("lesson.options.rule_off", rule = name_rule(rule)),
+            false if names_rules_off => phrase!("lesson.options.rule_off", rule = name_rule(rule)),
+            false => continue,
         };
         pieces.push(Piece::Words(words.to_string()));
     }
@@ -114,7 +122,7 @@ mod tests {
     use crate::ui::state::shell::update::apply;
 
     fn read_line(model: &Model) -> String {
-        Vec::from_iter(list_pieces(&model.run_page()).iter().map(Piece::text)).join(" | ")
+        Vec::from_iter(list_pieces(&model.run_page(), true).iter().map(Piece::text)).join(" | ")
     }
 
     #[test]

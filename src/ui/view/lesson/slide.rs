@@ -10,16 +10,18 @@ use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, aside, ask, plan_summary, prose};
+use crate::ui::view::pointed;
+use crate::ui::view::slide as frame;
 use crate::words::language::{phrase, scenario_text};
 
-/// Draws the open step. With `is_told`, its exercise is over.
-pub(super) fn view(props: &Props, is_told: bool) -> Html {
+/// Draws the open step. With `is_told`, its exercise is over. With `has_footer`, a conclusion leaves its remark to the footer.
+pub(super) fn view(props: &Props, is_told: bool, has_footer: bool, rules_off: Option<&str>) -> Html {
     let Props { lesson_state, send, .. } = props;
     let at = &lesson_state.at;
     let exercise = match (lesson_state.step().map(|step| &step.part), lesson_state.task()) {
         _ if at.away => None,
         _ if slide::shows_summary(lesson_state) => Some(plan_summary(lesson_state)),
-        (_, Some(task)) => Some(goal(task, props)),
+        (_, Some(task)) => Some(goal(task, props, has_footer)),
         _ if slide::shows_reason(lesson_state) => {
             Some(html! { <div class="lesson-text">{ prose(&slide::write_reasons(lesson_state)) }</div> })
         }
@@ -37,20 +39,25 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
         false if slide::shows_summary(lesson_state) => phrase!("plan.summary").text(),
         false => slide::title(lesson_state),
     };
+    let switch = html! {
+        if !at.away {
+            <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Action::Page(PageAction::SwitchProse), send)}>
+                { phrase!("slide.prose").text() }
+            </button>
+        }
+    };
+    let has_options = cue.is_none()
+        && !shows_prose
+        && !at.away
+        && !slide::shows_reason(lesson_state)
+        && matches!(lesson_state.step().map(|step| &step.part), Some(Part::Ask(ask)) if ask.by == AnswerMethod::Choice);
     let key = lesson_state.link.fragment();
     html! {
-        <><div {key} class={classes!("slots", "slide", is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
-            <div class="lesson-text slide-title">
-                <h2 tabindex="-1">{ title }</h2>
-                if !at.away {
-                    <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Action::Page(PageAction::SwitchProse), send)}>
-                        { phrase!("slide.prose").text() }
-                    </button>
-                }
-            </div>
+        <><div {key} class={classes!("slots", "slide", has_options.then_some("has-answers"), is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
+            { frame::title(title, rules_off, switch) }
             if shows_prose { <div class="lesson-text slide-prose">{ prose(&slide::write_prose(lesson_state)) }</div> }
             if let Some(cue) = cue {
-                <p class="remark">{ scenario_text(cue) }</p>
+                <p class="remark">{ pointed::text(scenario_text(cue)) }</p>
             } else if let Some(exercise) = exercise {
                 <div class="exercise">{ exercise }</div>
             }
@@ -78,9 +85,10 @@ fn question(asked: &Ask, Props { lesson_state, send, .. }: &Props) -> Html {
 }
 
 /// Draws the goal, with its slider if it has one. Once it is reached, its conclusion takes its place.
-fn goal(task: &Task, Props { lesson_state, send, .. }: &Props) -> Html {
+fn goal(task: &Task, Props { lesson_state, send, .. }: &Props, has_footer: bool) -> Html {
     let at = &lesson_state.at;
-    if let (Some(Ok(_)), Some(conclusion)) = (&at.reached, &task.then) {
+    if let Some(((sentences, _), whole)) = slide::split_conclusion(lesson_state).zip(task.then.as_deref()) {
+        let conclusion = if has_footer { sentences } else { whole };
         return prose(&format!("<p class=\"outcome conclusion\">✓ {conclusion}</p>"));
     }
     html! {

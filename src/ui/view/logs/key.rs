@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::story::log::{LogCell, LogTable, Room, mark_as_term};
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::view::header::popover::use_popover;
-use crate::ui::view::logs::row::{POINTERS, flag, receipt};
+use crate::ui::view::logs::row::{POINTERS, flag};
 use crate::words::language::{Phrase, phrase};
 
 /// The width of the title with the button, and of a mark with the space around it, in characters.
@@ -45,8 +45,8 @@ fn explain_box(class: &'static str, meaning: &Phrase) -> Item {
     (Some(html! { <i class={classes!("entry", class)}></i> }), meaning.to_string())
 }
 
-fn explain_conflict() -> Item {
-    (Some(html! { <b class="differs">{ "≠" }</b> }), phrase!("log.differs").to_string())
+fn explain_knowledge() -> Item {
+    (Some(html! { <i class="knows"></i> }), phrase!("log.key.knows").to_string())
 }
 
 fn explain_terms() -> Item {
@@ -56,22 +56,18 @@ fn explain_terms() -> Item {
 
 /// Returns what the heading says about a table, the most important first.
 fn list_urgent(table: &LogTable, room: Room) -> Vec<Item> {
-    let mut items = vec![(None, phrase!("log.subtitle").to_string())];
+    let mut items =
+        Vec::from_iter((!room.has_knowledge).then(|| (None, phrase!("log.subtitle").to_string())));
     let has_boxes = table.columns.iter().any(|column| !column.has_label);
     let has_commands =
         table.rows().flat_map(|row| &row.cells).any(|it| matches!(it, LogCell::Entry { key: Some(_), .. }));
     if !has_boxes && !has_commands {
         return items;
     }
-    items.extend(table.rows().any(|row| row.conflict.is_some()).then(explain_conflict));
-    if room.has_paper_words {
-        items.extend([explain_box("committed", &phrase!("log.key.known")), explain_terms()]);
-        return items;
-    }
-    items.push(explain_terms());
-    items.push(explain_box("stored", &phrase!("log.key.copied")));
     items.push(explain_box("committed", &phrase!("log.saved")));
-    items.push(explain_box("applied", &phrase!("log.key.applied")));
+    items.push(explain_box("stored", &phrase!("log.unsaved")));
+    items.extend(room.has_knowledge.then(explain_knowledge));
+    items.push(explain_terms());
     items
 }
 
@@ -88,7 +84,7 @@ fn Key(props: &KeyProps) -> Html {
     html! {
         <>
             <button class="log-key-button" title={name} aria-label={name} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}></button>
-            if *is_open { <ul class="log-key" tabindex="0" aria-label={name}>{ draw_all(props) }</ul> }
+            if *is_open { <ul class="log-key shows-all" tabindex="0" aria-label={name}>{ draw_all(props) }</ul> }
         </>
     }
 }
@@ -96,29 +92,27 @@ fn Key(props: &KeyProps) -> Html {
 /// Explains every mark that the logs can have, so that one which has just gone can be looked up too.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_all(&KeyProps { has_paper_words }: &KeyProps) -> Html {
-    let mut items = vec![explain_terms(), explain_box("stored", &phrase!("legend.copied_not"))];
-    if has_paper_words {
-        items.push(explain_box("unaware", &phrase!("log.key.unaware")));
-        items.push(explain_box("committed", &phrase!("log.key.known")));
-        items.push(explain_box("outlined", &phrase!("log.key.outline")));
-    } else {
-        items.push(explain_box("committed outlined", &phrase!("legend.saved_committed")));
-    }
-    items.extend([
-        explain_box("applied", &phrase!("legend.saved_applied")),
+    let mut items = vec![
+        explain_terms(),
+        explain_box("stored", &phrase!("legend.copied_not")),
+        explain_box("committed", &phrase!("legend.saved_committed")),
+        explain_knowledge(),
+        explain_box("committed applied", &phrase!("legend.saved_applied")),
         explain_box("stored unsynced", &phrase!("log.key.unsynced")),
-        (Some(receipt()), phrase!("log.receipt").to_string()),
-        explain_conflict(),
+        (Some(html! { <b class="differs">{ "≠" }</b> }), phrase!("log.differs").to_string()),
         (Some(flag()), phrase!("log.line.noop").to_string()),
         explain_box("of-members", &phrase!("log.key.members")),
-        explain_box("repeated", &phrase!("log.key.repeat")),
+        (
+            Some(html! { <i class="entry committed repeated"><span>{ "x" }</span></i> }),
+            phrase!("log.key.repeat").to_string(),
+        ),
         explain_box("compacted", &phrase!("log.snapshot")),
         explain_box("folded", &phrase!("log.key.past")),
         explain_box("struck", &phrase!("log.lost")),
-        (Some(html! { <i class="bricks"></i> }), phrase!("log.wall").to_string()),
-    ]);
+    ];
     if has_paper_words {
         items.extend(POINTERS.map(|(class, name)| (Some(html! { <i {class}></i> }), name.to_string())));
     }
+    items.push((None, phrase!("log.key.on_demand").to_string()));
     items.into_iter().map(draw_item).collect()
 }

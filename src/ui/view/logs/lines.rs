@@ -5,19 +5,16 @@ use yew::prelude::*;
 use crate::story::log::{EntryLine, Listing, LogTable, key_name};
 use crate::ui::base::term::hue;
 use crate::ui::view::logs::cursor::Place;
-use crate::ui::view::logs::row::name_shade;
+use crate::ui::view::logs::row::name_fill;
 
 /// The height of a line, in hundredths of a row. `styles/logs.css` has the same value.
 const LINE_HEIGHT: usize = 90;
 /// The table's rows shrink to the first height for the first [`MIN_LINES`], and to the second for further lines.
-pub(super) const MIN_ROW_HEIGHT: usize = 90;
+const MIN_ROW_HEIGHT: usize = 90;
 const USUAL_ROW_HEIGHT: usize = 110;
 const MIN_LINES: usize = 5;
-
-/// Returns whether the table has anything to list.
-pub(super) fn has_any(table: &LogTable) -> bool {
-    table.lines.iter().any(|line| !line.words.is_empty())
-}
+/// The number of lines under the table of a slide.
+pub(super) const MAX_SLIDE_LINES: usize = 3;
 
 /// Returns the number of rows of a list beside the table. The height is in hundredths of a row.
 pub(super) fn count_rows_beside(free_height: usize) -> usize {
@@ -32,7 +29,7 @@ pub(super) fn count_rows_under(
     table_height: usize,
     has_cursor: bool,
 ) -> usize {
-    if !has_any(table) {
+    if !table.has_lines() {
         return 0;
     }
     let fitting =
@@ -48,7 +45,7 @@ pub(super) fn draw(table: &LogTable, rows: usize, letters: usize, chosen: Option
         let class = classes!(
             "entry",
             hue(line.term),
-            if line.holders.is_empty() { "struck" } else { name_shade(line.shade) },
+            if line.holders.is_empty() { "struck" } else { name_fill(line.is_saved) },
             line.changes_members.then_some("of-members"),
         );
         let is_chosen = chosen.is_some_and(|place| line.is_at(place));

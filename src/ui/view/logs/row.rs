@@ -2,19 +2,29 @@
 
 use yew::prelude::*;
 
-use crate::diagram::svg::{Paint, Ruler};
+use crate::diagram::svg::Paint;
 use crate::facts::Status;
 use crate::raft::{Index, ServerId};
 use crate::store::shown;
-use crate::story::log::{Column, Face, Fill, Label, LogCell, LogLine, LogTable, Pointers, Shade, name_range};
+use crate::story::log::{
+    Column, Face, Fill, Label, LogCell, LogLine, LogTable, Pointers, name_range, name_term,
+};
+use crate::story::pointing::Detail;
 use crate::ui::base::term::hue;
-use crate::ui::draw::glyph::{CROWN, FLAG, RECEIPT};
-use crate::ui::view::logs::cursor::Place;
+use crate::ui::draw::glyph::{CROWN, FLAG};
+use crate::ui::view::logs::table::{TableView, frame, hide};
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The class and the name of each mark of [`Pointers`].
 pub(crate) const POINTERS: [(&str, &str); 2] = [("next", "nextIndex"), ("match", "matchIndex")];
+/// The marks that are drawn on demand, each with the class of a row that shows it.
+const DETAILS: [(Detail, &str); 4] = [
+    (Detail::Applied, "shows-applied"),
+    (Detail::Differences, "shows-differences"),
+    (Detail::Disks, "shows-disks"),
+    (Detail::Progress, "shows-progress"),
+];
 /// The numbers of servers that a shared row names, without and with room for a role. More are counted.
 const MAX_NAMED_SERVERS: [usize; 2] = [2, 3];
 /// The number of characters of a command in an entry's name for a screen reader.
@@ -28,29 +38,44 @@ pub(crate) struct RowNotes {
     pub entries: Vec<(Classes, String)>,
 }
 
-/// Draws a row. `numbers` is the number of columns with nextIndex and matchIndex.
-pub(super) fn draw(
-    line: &LogLine,
-    ruler: Ruler,
-    chosen: Option<Place>,
-    notes: Option<&RowNotes>,
-    numbers: usize,
-    outline: Option<Html>,
-) -> Html {
+/// Draws a row. The `drawings` reach from its head over its cells.
+pub(super) fn draw(view: &TableView, line: &LogLine, notes: Option<&RowNotes>, drawings: Html) -> Html {
+    let TableView { ruler, pointing, .. } = *view;
+    let numbers = view.count_numbers();
     let marks = line.list_marks(numbers);
-    let has_spans = !line.spans.is_empty() || ruler.table.columns.iter().any(Column::is_past);
-    let drawings = html! { <>{ for has_spans.then(|| spans(line, ruler, marks)) }{ for outline }</> };
+    let is_chosen = view.selected.or(view.chosen.map(|it| it.0)).is_some_and(|id| line.servers.contains(&id));
+    let paint = Paint::page("");
+    let mut spans = String::new();
+    if !line.spans.is_empty() || ruler.table.columns.iter().any(Column::is_past) {
+        let shows = |detail| is_chosen || pointing.asks_for(detail);
+        let marks = if shows(Detail::Progress) { marks } else { Pointers::default() };
+        spans = ruler.draw_spans(line, marks, shows(Detail::Applied), &paint);
+    }
+    let knowledge = if ruler.table.has_knowledge {
+        ruler.draw_knowledge(line, view.labels_knowledge(), &paint)
+    } else {
+        String::new()
+    };
+    let drawings = html! { <>{ drawings }{ frame("spans", &spans) }{ frame("knowledge", &knowledge) }</> };
+    let mut class = classes!(
+        line.leads.then_some("leads"),
+        line.is_down.then_some("down"),
+        is_chosen.then_some("shows-all")
+    );
+    class
+        .extend(DETAILS.into_iter().filter(|(detail, _)| pointing.asks_for(*detail)).map(|(_, class)| class));
     html! {
-        <tr key={line.servers[0].0} class={classes!(line.leads.then_some("leads"), line.is_down.then_some("down"))}>
-            { head(line, ruler.table, notes, drawings) }
-            { cells(line, ruler.table, chosen, notes, marks) }
+        <tr key={line.servers[0].0} {class}>
+            { head(view, line, notes, drawings) }
+            { cells(view, line, notes, marks) }
             if numbers > 0 { { draw_numbers(line.pointers, numbers) } }
         </tr>
     }
 }
 
-/// Draws a row's name. The `drawings` reach from there over the row's cells.
-fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, drawings: Html) -> Html {
+/// Draws a row's name, and where no ring shows them, its server's disc and role.
+fn head(view: &TableView, line: &LogLine, notes: Option<&RowNotes>, drawings: Html) -> Html {
+    let table = view.ruler.table;
     let name = |id: &ServerId| notes.map_or_else(|| id.to_string(), |notes| notes.name.clone());
     let names: Vec<String> = line.servers.iter().map(name).collect();
     let count = phrase!("count.servers", n = names.len()).to_string();
@@ -63,44 +88,44 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, drawings: Ht
         _ => format!("{}…", names[0]),
     };
     let commit = line.pointers.commit.map(|index| format!(" · commitIndex {index}")).unwrap_or_default();
-    let has_role = table.margins.has_roles && names.len() == 1;
+    let is_single = names.len() == 1;
+    let has_role = table.margins.has_roles && is_single;
+    let disc = line.disc.filter(|_| is_single);
+    let is_dim = line.servers.iter().all(|id| view.pointing.dims_server(*id));
     html! {
-        <th scope="row" title={format!("{} {}{commit}", names.join(", "), line.role)}>
-            <b data-of={(names.len() == 1).then(|| names[0].clone())}>{ name }</b>{ " " }
-            if has_role {
-                <small>{ line.role }</small>
-            } else {
-                <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(|| crown_for(line.is_old_leader)) }
-            }
+        <th scope="row" class={is_dim.then_some("is-dim")} title={format!("{} {}{commit}", names.join(", "), line.role)}>
+            <div class={classes!("log-head", disc.map(|_| "has-disc"), disc.map(hue))}>
+                <b data-of={is_single.then(|| names[0].clone())}>{ name }{ for disc.map(|term| html! { <>{ " " }<span>{ name_term(term) }</span></> }) }</b>{ " " }
+                if has_role {
+                    <small>if line.leads && disc.is_some() { { crown() } }{ line.name_role() }</small>
+                } else {
+                    { hide(line.role.into()) }
+                }
+            </div>
             { drawings }
         </th>
     }
 }
 
-/// Draws a row's entries with the `marks` that point into them, and after them the server's receipt for the last entry.
-fn cells(
-    line: &LogLine,
-    table: &LogTable,
-    chosen: Option<Place>,
-    notes: Option<&RowNotes>,
-    marks: Pointers,
-) -> Html {
-    let empty = |index: Index, content: Option<Html>| {
-        let sign = content.or_else(|| (line.has_receipt && index == line.end.next()).then(receipt));
-        html! { <td key={index.0} class="after">{ for sign }{ pointers(marks, index) }</td> }
-    };
+/// Draws a row's entries with the `marks` that point into them. The cell after them has the row's note for screen readers.
+fn cells(view: &TableView, line: &LogLine, notes: Option<&RowNotes>, marks: Pointers) -> Html {
+    let table = view.ruler.table;
+    let empty = |index: Index, content: Html| html! { <td key={index.0} class="after">{ content }{ pointers(marks, index) }</td> };
     let cell = |(at, column): (usize, &Column)| match &line.cells[at] {
-        LogCell::Entry { .. } => entry(line, at, table, chosen, notes, marks),
-        LogCell::Missing if !column.is_past() => empty(column.index, None),
+        LogCell::Entry { .. } => entry(view, line, at, notes, marks),
+        LogCell::Missing if !column.is_past() => empty(column.index, Html::default()),
         LogCell::Missing | LogCell::InSnapshot | LogCell::Past { .. } => under_spans(line, at, column, marks),
     };
-    let after = empty(table.end().next(), notes.map(|notes| notes.remark.clone()));
-    table.columns.iter().enumerate().map(cell).chain([after]).collect()
-}
-
-pub(super) fn receipt() -> Html {
-    let name = phrase!("log.receipt").text();
-    html! { <svg class="receipt" viewBox="-7 -9 14 18" role="img" aria-label={name}><title>{ name }</title><path d={RECEIPT} /></svg> }
+    let note = view.notes.iter().find(|note| line.servers.contains(&note.server));
+    let progress = line.pointers.next.zip(line.pointers.matched).filter(|_| view.count_numbers() == 0);
+    let after = html! {
+        <>
+            { for notes.map(|notes| notes.remark.clone()) }
+            { for note.map(|note| hide(note.describe())) }
+            if let Some((next, matched)) = progress { <small class="row-progress">{ format!("next {next} · match {matched}") }</small> }
+        </>
+    };
+    table.columns.iter().enumerate().map(cell).chain([empty(table.end().next(), after)]).collect()
 }
 
 /// Draws the cells of nextIndex and matchIndex, or only the first.
@@ -114,24 +139,6 @@ fn draw_numbers(Pointers { next, matched, .. }: Pointers, count: usize) -> Html 
 fn pointers(Pointers { next, matched, .. }: Pointers, index: Index) -> Html {
     let marks = [(next == Some(index), "next"), (matched == Some(index), "match")];
     marks.into_iter().filter(|(is_drawn, _)| *is_drawn).map(|(_, class)| html! { <i {class}></i> }).collect()
-}
-
-/// Draws a row's snapshot and past, and the receipt of a log that ends within a past.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn spans(line: &LogLine, ruler: Ruler, marks: Pointers) -> Html {
-    let mut drawn = ruler.draw_spans(line, marks, &Paint::page(""));
-    if line.has_receipt && ruler.table.columns.iter().any(|it| it.is_past() && it.contains(line.end.next())) {
-        let x = ruler.locate(line.end) + 1;
-        drawn += &format!(
-            r#"<svg x="{x}" y="50%" overflow="visible"><path class="receipt" d="{RECEIPT}" transform="scale(.6)"/></svg>"#
-        );
-    }
-    frame_spans(&drawn)
-}
-
-/// Puts what a [`Ruler`] has drawn into the first cell of a row. The ruler has escaped all texts.
-pub(super) fn frame_spans(drawn: &str) -> Html {
-    Html::from_html_unchecked(format!(r#"<svg class="spans" aria-hidden="true">{drawn}</svg>"#).into())
 }
 
 /// Draws the cell under a past or a snapshot. It takes the presses, and has the words and attributes of the spans.
@@ -163,14 +170,9 @@ fn under_spans(line: &LogLine, at: usize, column: &Column, marks: Pointers) -> H
     }
 }
 
-fn entry(
-    line: &LogLine,
-    at: usize,
-    table: &LogTable,
-    chosen: Option<Place>,
-    notes: Option<&RowNotes>,
-    marks: Pointers,
-) -> Html {
+fn entry(view: &TableView, line: &LogLine, at: usize, notes: Option<&RowNotes>, marks: Pointers) -> Html {
+    let TableView { ruler, chosen, pointing, .. } = *view;
+    let table = ruler.table;
     let (server, column) = (line.servers[0], &table.columns[at]);
     let LogCell::Entry { term, face, key, status, is_applied, is_unsynced, changes_members, .. } =
         &line.cells[at]
@@ -180,10 +182,7 @@ fn entry(
     let conflicts = line.conflict.is_some_and(|from| from <= column.index);
     let (pattern, name) = match notes.and_then(|notes| notes.entries.get(at)) {
         Some(noted) => noted.clone(),
-        None => (
-            name_shade(Shade::of(column.index, *status, line.known_to)).into(),
-            describe_box(table, line, at),
-        ),
+        None => (name_fill(*status != Status::Stored).into(), describe_box(table, line, at)),
     };
     let original = table.original_of(column, &line.cells[at]);
     let name = AttrValue::from(name);
@@ -197,6 +196,8 @@ fn entry(
         is_unsynced.then_some("unsynced"),
         changes_members.then_some("of-members"),
         is_chosen.then_some("chosen-entry"),
+        line.servers.iter().all(|id| pointing.dims_entry(*id, column.index)).then_some("is-dim"),
+        (face.label != Label::Blank).then_some("has-label"),
         (column.letters > 0 && column.letters < count_letters(&face.term) + 1).then_some("tight"),
     );
     html! {
@@ -210,13 +211,9 @@ fn entry(
     }
 }
 
-/// Returns the class of a shade.
-pub(super) fn name_shade(shade: Shade) -> &'static str {
-    match shade {
-        Shade::Dashed => "stored",
-        Shade::Pale => "unaware",
-        Shade::Solid => "committed",
-    }
+/// Returns the class of a filled or a hollow entry.
+pub(super) fn name_fill(is_saved: bool) -> &'static str {
+    if is_saved { "committed" } else { "stored" }
 }
 
 /// Says all that the box in a row's column `at` shows.
@@ -224,8 +221,8 @@ pub(super) fn describe_box(table: &LogTable, line: &LogLine, at: usize) -> Strin
     let column = &table.columns[at];
     let cell = &line.cells[at];
     let mut name = describe_entry(cell, column, line.conflict.is_some_and(|from| from <= column.index));
-    if matches!(cell, LogCell::Entry { status, .. } if Shade::of(column.index, *status, line.known_to) == Shade::Pale)
-    {
+    let is_unaware = table.has_knowledge && line.pointers.commit.is_none_or(|known| known < column.index);
+    if is_unaware && matches!(cell, LogCell::Entry { status, .. } if *status != Status::Stored) {
         name = phrase!("log.entry.unaware", entry = name).to_string();
     }
     match table.original_of(column, cell) {
@@ -284,16 +281,8 @@ pub(crate) fn describe_entry(cell: &LogCell, column: &Column, conflicts: bool) -
 }
 
 /// Draws the mark of a leader.
-pub fn crown() -> Html {
+fn crown() -> Html {
     html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} /></svg> }
-}
-
-/// Draws a leader's crown, which is pale and tilted if a later term has a leader too.
-fn crown_for(is_old_leader: bool) -> Html {
-    if !is_old_leader {
-        return crown();
-    }
-    html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} opacity="0.4" transform="rotate(25 0 -7) scale(0.8)" /></svg> }
 }
 
 /// Draws the mark of the empty entry that begins a term.

@@ -164,6 +164,13 @@ pub(super) const REGIONS: Case = case(
     "cluster 3\nlink S1 - S3 latency=70ms\nlink S2 - S3 latency=70ms",
 );
 
+/// The sample of a split.
+pub(super) const SPLIT: Case = case(
+    "split",
+    "A split, and which side can save",
+    "set timers=off fsync=0ms\ntimeout S1\nsettle\npartition S1 S2 | S3",
+);
+
 /// Samples of the states of client c1.
 pub const CLIENTS: &[Case] = &[
     case("open", "It waits for an answer", "SET x 1"),
@@ -261,7 +268,7 @@ mod tests {
 
     #[test]
     fn every_case_runs() {
-        for case in [SERVERS, VOTES, LINKS, CLIENTS, LOGS, &[REGIONS]].concat() {
+        for case in [SERVERS, VOTES, LINKS, CLIENTS, LOGS, &[REGIONS, SPLIT]].concat() {
             assert!(case.final_cluster().is_some(), "{}: {}", case.name, case.script);
         }
         for case in MESSAGES {

@@ -19,7 +19,8 @@ use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::draw::glyph::{CROWN, px, svg_translate, svg_translate_and_scale};
 
 const RADIUS: f64 = 31.0;
-const SCALE: Scale = Scale { radius: RADIUS, font: 15.0, k: 1.0, beside: false, roles: true };
+const SCALE: Scale =
+    Scale { radius: RADIUS, font: 15.0, k: 1.0, beside: false, roles: true, is_slide: false };
 /// The half axes of the ring.
 const RING: Point = Point { x: 170.0, y: 122.0 };
 /// With more servers than this, links and messages would hide each other.

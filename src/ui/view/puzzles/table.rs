@@ -1,4 +1,4 @@
-//! A puzzle's logs in the page's log drawing. Its patterns mean safe or not, in either wording.
+//! A puzzle's logs in the page's log drawing. An entry is filled if it is safe, in either wording.
 
 use yew::prelude::*;
 
@@ -6,7 +6,8 @@ use crate::facts::Status;
 use crate::puzzle::{Answer, Fate, Log, Safety, Table};
 use crate::raft::{Index, ServerId, Term};
 use crate::story::log::{Column, Face, Label, LogCell, LogGroup, LogLine, LogTable, Margins, name_term};
-use crate::ui::view::logs::{self, row::RowNotes};
+use crate::ui::view::logs::row::RowNotes;
+use crate::ui::view::logs::table::draw_puzzle;
 use crate::words::language::phrase;
 
 /// Draws the logs with an answer's marks. Without `safety`, no entry is judged.
@@ -28,7 +29,7 @@ pub(super) fn view(table: &Table, answer: Option<&Answer>, safety: Option<&Safet
     html! {
         <div class="log">
             <div class="puzzle-rows" tabindex="0" role="group" aria-label={phrase!("log.title").text()}>
-                { logs::draw_table(&lay_out(table), (0, 0.0), None, &notes) }
+                { draw_puzzle(&lay_out(table), &notes) }
             </div>
             { for safety.map(legend) }
         </div>
@@ -65,7 +66,7 @@ fn describe_entry(entry: &[usize], marked: Option<&[usize]>, safety: Option<&Saf
     let (pattern, meaning) = match safety {
         _ if term == 0 => ("gap", ""),
         Some(safety) => describe_fate(safety.fate_of(entry)),
-        None => ("unjudged", ""),
+        None => ("stored", ""),
     };
     let place =
         if term == 0 { phrase!("puzzle.gap") } else { phrase!("puzzle.cell", index = index, term = term) };
@@ -91,6 +92,6 @@ fn describe_fate(fate: Fate) -> (&'static str, &'static str) {
     match fate {
         Fate::Safe => ("committed", phrase!("puzzle.fate.safe").text()),
         Fate::CanBeLost => ("stored", phrase!("puzzle.fate.lost").text()),
-        Fate::Undecided => ("unjudged", phrase!("puzzle.fate.undecided").text()),
+        Fate::Undecided => ("stored undecided", phrase!("puzzle.fate.undecided").text()),
     }
 }

@@ -126,7 +126,7 @@ fn link_button(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
 fn client_button(props: &Props, mark: &ClientMark, card: Option<&Rect>) -> Option<Html> {
     let id: ClientId = mark.id;
     let at = *props.plan.clients.get(&id)?;
-    let width = TAG_SIZE.width * props.plan.scale.k.max(1.0) + 10.0;
+    let width = TAG_SIZE.width * props.plan.scale.tag_scale() + 10.0;
     let pressed = props.selection == Some(Selection::Client(id));
     let press = props.press.reform(move |_: MouseEvent| Selection::Client(id));
     let button = html! {

@@ -199,8 +199,8 @@ impl Drag {
         Some(hint.to_string())
     }
 
-    /// Returns the partition for a dragged server. On another server, or inside the outline of a side, it joins that
-    /// group; far from all it is isolated.
+    /// Returns the partition for a dragged server. On another server, or beyond the line of a split, it joins that
+    /// group; away from its own group it is isolated.
     fn partition_for(&self, id: ServerId, scene: &Scene, plan: &Plan) -> Option<Statement> {
         let reach = plan.scale.hit_radius();
         let is_under = |at: Point| at.distance(self.at()) < reach;
@@ -315,6 +315,8 @@ mod tests {
         Outside,
         On(u16),
         Between(u16, u16),
+        /// Two thirds of the way from one server to another.
+        Towards(u16, u16),
     }
 
     #[test]
@@ -332,6 +334,7 @@ mod tests {
             let place = |id: u16| plan.servers[&ServerId(id)].at;
             let to = match to {
                 Place::Outside => at(-50.0, -50.0),
+                Place::Towards(one, other) => place(one).toward(place(other), 0.67),
                 Place::On(other) => place(other),
                 Place::Between(one, other) => place(one).toward(place(other), 0.5),
             };
@@ -342,7 +345,7 @@ mod tests {
             action.iter().for_each(|statement| cluster.act(statement).expect("it can be done"));
             action.iter().map(Statement::to_string).collect::<String>()
         };
-        assert_eq!(drag(2, Place::Between(1, 3)), "partition S1 S3 S4 S5 | S2", "there is no outline yet");
+        assert_eq!(drag(2, Place::Between(1, 3)), "partition S1 S3 S4 S5 | S2", "there is no split yet");
         assert_eq!(drag(4, Place::Between(1, 3)), "", "it is on that side already");
         assert_eq!(drag(4, Place::Outside), "partition S1 S3 S5 | S2 | S4");
         assert_eq!(drag(4, Place::Outside), "");
@@ -350,6 +353,8 @@ mod tests {
         assert_eq!(drag(4, Place::Between(1, 3)), "partition S1 S3 S4 | S2 S5");
         assert_eq!(drag(2, Place::On(3)), "partition S1 S2 S3 S4 | S5");
         assert_eq!(drag(5, Place::Between(1, 3)), "heal");
+        assert_eq!(drag(1, Place::Outside), "partition S1 | S2 S3 S4 S5");
+        assert_eq!(drag(3, Place::Towards(2, 1)), "partition S1 S3 | S2 S4 S5", "it is beyond the line");
     }
 
     #[test]

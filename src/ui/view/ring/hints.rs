@@ -1,4 +1,4 @@
-//! The hints in the ring at the end of the tour: press a server, and drag a wall.
+//! The hints in the ring at the end of the tour: press a server, and draw a split.
 
 use std::rc::Rc;
 
@@ -30,7 +30,7 @@ pub(super) fn Hints(Props { servers, plan }: &Props) -> Html {
     let mut unlabelled = (0..places.len()).filter(|nth| servers[*nth].role == RoleMark::Follower);
     let press = unlabelled.next_back().map(|nth| {
         let (Point { x, y }, radius) = (places[nth].at, plan.scale.radius * TIMER_RADIUS + 5.0);
-        html! { <><circle cx={px(x)} cy={px(y)} r={px(radius)} />{ words(places[nth], plan, if servers[nth].word.is_empty() { phrase!("hint.press").text() } else { "" }) }</> }
+        html! { <><circle cx={px(x)} cy={px(y)} r={px(radius)} />{ words(places[nth], plan, phrase!("hint.press").text()) }</> }
     });
     let wall = unlabelled.find(|nth| *nth > 0).map(|nth| {
         let crossing = |other: usize| places[nth].at.toward(places[other % places.len()].at, WALL_SHARE);

@@ -29,7 +29,7 @@ use crate::words::language::phrase;
 
 pub(super) use sentences::describe_ballot;
 
-/// In a cluster with more servers than this, there is no room to label followers or to say how each server voted. A
+/// In a cluster with more servers than this, there is no room to say why a server refused its vote. A
 /// count with more voters than this doesn't show their names.
 const MAX_WORDED_SERVERS: usize = 9;
 /// A count with more voters than this is shown as a number, instead of one dot for each voter.
@@ -58,7 +58,8 @@ pub(crate) struct Facts<'a> {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Wish {
     server: ServerId,
-    hue: &'static str,
+    /// The classes for the colours of its server.
+    class: Classes,
     /// The alternative versions of the label, from long to short. Each version is a list of lines.
     versions: Vec<Vec<Line>>,
     need: Need,
@@ -75,7 +76,7 @@ pub(crate) struct Wish {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PlacedLabel {
     pub server: ServerId,
-    hue: &'static str,
+    class: Classes,
     pub lines: Vec<Line>,
     pub place: Place,
     /// The centre of its server's disc.
@@ -134,7 +135,7 @@ impl Facts<'_> {
     fn wishes_of(&self, mark: &ServerMark) -> Vec<Wish> {
         let wish = |versions, need, is_at_home| Wish {
             server: mark.id,
-            hue: hue(mark.term),
+            class: classes!(hue(mark.term), mark.is_dim.then_some("is-dim")),
             versions,
             need,
             is_at_home,
@@ -199,7 +200,7 @@ impl Facts<'_> {
                 wishes.extend([count_wish(counts, false), wish(roles, Need::Modest, true)])
             }
             Some(counts) => wishes.extend([wish(roles, Need::High, true), count_wish(counts, false)]),
-            None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
+            None => wishes.push(wish(roles, Need::High, true)),
         }
         if is_crowded {
             return wishes;
@@ -231,12 +232,6 @@ impl Facts<'_> {
                     _ => vec![Line::Crowned(String::new()), Line::Strong(word.clone())],
                 };
                 vec![vec![Line::Crowned(word)], stacked]
-            }
-            RoleMark::Follower if mark.state == StateMark::Running && mark.member => {
-                match self.scene.servers.len() {
-                    ..=MAX_WORDED_SERVERS => vec![vec![Line::Faint(word)]],
-                    _ => Vec::new(),
-                }
             }
             _ if !mark.member => vec![vec![Line::Faint(word)]],
             // Beside a client's card, a bare "crashed" may seem to be about the client.
@@ -271,6 +266,14 @@ impl Facts<'_> {
         };
         // "2 votes, needs 3" can be read as three more.
         let in_all = match &count.rows[..] {
+            [row]
+                if count.is_reached
+                    && count.subject == Subject::Votes
+                    && row.got.len() > 1
+                    && row.got.contains(&count.server) =>
+            {
+                [Line::Plain(phrase!("tally.won", n = row.got.len()).to_string())]
+            }
             [_] if !count.is_reached => {
                 [Line::Plain(phrase!("tally.in_all", count = count.describe()).to_string())]
             }
@@ -375,7 +378,7 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
         let (place, disc) = (place?, layout.plan.at(wish.server.into())?);
         Some(PlacedLabel {
             server: wish.server,
-            hue: wish.hue,
+            class: wish.class.clone(),
             lines: wish.versions[place.version].clone(),
             place,
             disc,
@@ -411,7 +414,7 @@ fn equalise_counts(wishes: &[Wish], places: &[Option<Place>]) -> Option<Vec<Wish
 /// Returns the boxes of the badges that mark a server whose clock is wrong. A badge sticks out of the server's disc, so
 /// labels must avoid it.
 pub(super) fn clock_boxes(scene: &Scene, plan: &Plan) -> Vec<Rect> {
-    let k = plan.scale.k.max(0.9);
+    let k = plan.scale.raise_for_text(plan.scale.k.max(0.9));
     let badge = |mark: &ServerMark| {
         let at = plan.at(mark.id.into()).filter(|_| mark.clock.is_some())?;
         let center = Point { y: at.y - plan.scale.radius * TIMER_RADIUS, ..at };
@@ -434,8 +437,8 @@ pub(crate) fn view(labels: &[PlacedLabel], font: f64) -> Html {
         }
     };
     let of_server = |own: &[PlacedLabel]| {
-        let PlacedLabel { server, hue, disc, .. } = &own[0];
-        html! { <g key={server.0} class={classes!("server-labels", *hue)} data-labels={server.to_string()} transform={svg_translate(*disc)}>{ for own.iter().map(one) }</g> }
+        let PlacedLabel { server, class, disc, .. } = &own[0];
+        html! { <g key={server.0} class={classes!("server-labels", class.clone())} data-labels={server.to_string()} transform={svg_translate(*disc)}>{ for own.iter().map(one) }</g> }
     };
     html! { <g>{ for labels.chunk_by(|one, next| one.server == next.server).map(of_server) }</g> }
 }

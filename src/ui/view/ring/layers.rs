@@ -9,9 +9,9 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends, Party};
-use crate::ui::draw::geometry::layout::card_size;
+use crate::ui::draw::geometry::layout::is_chip;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TAG_SIZE, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::client::{ClientMark, card, chip, client};
 use crate::ui::draw::glyph::link::{LinkMark, link, link_with_barrier};
 use crate::ui::draw::glyph::server::{ServerMark, group_letter, named_disc};
@@ -38,6 +38,9 @@ pub struct LinksProps {
     /// The layout of partition walls and client cards; `None` draws neither.
     #[prop_or_default]
     pub scenery: Option<Scenery>,
+    /// Whether the links are left out while none is cut, however few they are.
+    #[prop_or_default]
+    pub omits_idle: bool,
 }
 
 /// Draws all links.
@@ -62,15 +65,16 @@ pub fn Links(props: &LinksProps) -> Html {
         || props.links.iter().filter(|mark| matches!(mark.ends.0, Party::Server(_)) && !is_walled(mark));
     let cuts = between_servers().filter(|mark| mark.cut != (false, false)).count();
     let is_sparse = cuts > 0 && 3 * cuts >= between_servers().count();
+    let is_mesh = props.plan.servers.len() > MAX_SERVERS_WITH_IDLE_LINKS;
     let class = classes!(
         "links",
         crowded.then_some("crowded"),
-        (cuts == 0 && props.plan.servers.len() > MAX_SERVERS_WITH_IDLE_LINKS).then_some("idle"),
+        (cuts == 0 && (is_mesh || props.omits_idle && !props.links.iter().any(is_walled))).then_some("idle"),
         (cuts > 0).then_some("partial"),
         is_sparse.then_some("sparse")
     );
     html! {
-        <g key={props.scenery.as_ref().map_or(0, |scenery| scenery.generation)} {class}>
+        <g {class}>
             <g class="walled">{ links(true) }</g>
             <g>{ links(false) }</g>
         </g>
@@ -151,19 +155,18 @@ pub fn Clients(props: &ClientsProps) -> Html {
     let one = |(nth, mark): (usize, &ClientMark)| {
         let selected = props.selected == Some(mark.id);
         if let Some(rect) = props.cards.get(nth) {
-            let title = name_client(mark.id, props.plain, props.clients.len());
-            let font = props.plan.scale.font * (rect.size.width / card_size(props.plan.scale).width).min(1.0);
+            let title = name_client(mark, props.plain, props.clients.len());
             let class =
                 classes!(selected.then_some("selected"), (props.misled == Some(mark.id)).then_some("misled"));
-            if rect.size.height <= TAG_SIZE.height {
+            if is_chip(*rect, props.plan.scale) {
                 return Some(chip(mark, props.answers.get(nth).map_or("", String::as_str), *rect, class));
             }
-            return Some(card(mark, &title, *rect, font, class));
+            return Some(card(mark, &title, *rect, props.plan.scale, class));
         }
         let at = props.plan.clients.get(&mark.id)?;
         Some(client(mark, *at, &props.plan, selected))
     };
-    html! { <g>{ for props.clients.iter().enumerate().filter_map(one) }</g> }
+    html! { <g>{ for props.clients.iter().enumerate().filter(|(_, mark)| !mark.is_in_logs).filter_map(one) }</g> }
 }
 
 #[derive(Properties, PartialEq)]

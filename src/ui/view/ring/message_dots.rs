@@ -14,6 +14,7 @@ use crate::sim::packet::Packet;
 use crate::ui::base::term;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
+use crate::ui::draw::glyph::message::Form;
 use crate::ui::draw::glyph::timer;
 use crate::ui::draw::motion::{DisplayTime, Motion, use_motion};
 use crate::ui::view::ring::scene::{self, FlightMark, TimerMark};
@@ -33,6 +34,8 @@ pub struct Props {
     /// Timers whose arcs are drawn on the canvas. In real time that saves repainting the ring in every frame.
     #[prop_or_default]
     pub timers: Vec<TimerMark>,
+    /// Whether heartbeats and their answers get no dots.
+    pub omits_heartbeats: bool,
 }
 
 /// A message as a dot.
@@ -49,6 +52,7 @@ pub fn MessageDots(props: &Props) -> Html {
     let (node, dots_by_hue) =
         (canvas.clone(), by_hue(props.flights.iter().map(|mark| &*mark.packet), &props.plan));
     let (size, plan, timers) = (props.plan.size, props.plan.clone(), props.timers.clone());
+    let omits_heartbeats = props.omits_heartbeats;
     let otherwise = DisplayTime { now: props.now, ..DisplayTime::default() };
     let painter = use_mut_ref(|| None::<Rc<Painter>>);
     let motion = use_context::<Motion>().unwrap_or_default();
@@ -61,8 +65,12 @@ pub fn MessageDots(props: &Props) -> Html {
             let Some(painter) = &painter else { return };
             if let Some((frame, now)) = motion.newer_moment() {
                 let packets = frame.cluster.network.in_flight.values().map(|flight| &*flight.packet);
+                let packets =
+                    packets.filter(|packet| !(omits_heartbeats && Form::of(packet, &[]).is_quiet()));
                 painter.draw(&by_hue(packets, &plan), now);
-                painter.draw_timers(scene::timers(&frame.cluster).filter(|mark| mark.runs), &plan, now);
+                let is_shown =
+                    |mark: &TimerMark| mark.runs && timers.iter().any(|it| it.server == mark.server);
+                painter.draw_timers(scene::timers(&frame.cluster).filter(is_shown), &plan, now);
             } else {
                 painter.forget_outdated_colours();
                 painter.draw(&dots_by_hue, at.now);

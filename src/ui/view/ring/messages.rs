@@ -63,6 +63,9 @@ pub struct FlightsProps {
     /// The servers that are down. Nothing joins them to the messages that they sent before.
     #[prop_or_default]
     pub crashed: Vec<ServerId>,
+    /// Whether heartbeats and their answers get no dots.
+    #[prop_or_default]
+    pub omits_heartbeats: bool,
 }
 
 impl FlightsProps {
@@ -119,7 +122,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
     let crowd = (props.flights.len() > MAX_DETAILED_MESSAGES || props.blink > Micros(0)).then(|| {
         let flights: Vec<FlightMark> =
             props.flights.iter().filter(|mark| is_dot(props, mark)).cloned().collect();
-        html! { <MessageDots {flights} timers={props.timers.clone()} plan={props.plan.clone()} now={props.now} /> }
+        html! { <MessageDots {flights} omits_heartbeats={props.omits_heartbeats} timers={props.timers.clone()} plan={props.plan.clone()} now={props.now} /> }
     });
     html! {
         <>

@@ -31,7 +31,7 @@ use crate::ui::view::ring::wording::Wording;
 use crate::ui::view::ring::zones::{self, Zones};
 use crate::words::count_letters;
 
-/// The width and height that resting messages leave free for the piece of wall on a cut link, at scale 1.
+/// The width and height that resting messages leave free for the bar on a cut link, at scale 1.
 const BARRIER_SIZE: f64 = 28.0;
 
 /// What the picture is drawn from.
@@ -64,6 +64,9 @@ pub struct Props {
     /// Whether time runs.
     #[prop_or_default]
     pub playing: bool,
+    /// Whether the timers are on.
+    #[prop_or_default]
+    pub has_clock: bool,
     /// The selection.
     #[prop_or_default]
     pub selection: Option<Selection>,
@@ -103,6 +106,15 @@ pub struct Props {
     /// The boxes of the servers' labels and refusals, which clients' lines and resting messages must not cover.
     #[prop_or_default]
     pub label_boxes: Rc<Vec<Rect>>,
+    /// Whether the links are left out while none is cut.
+    #[prop_or_default]
+    pub omits_idle_links: bool,
+    /// Whether the scene leaves out heartbeats, so that the dots of later moments must too.
+    #[prop_or_default]
+    pub omits_heartbeats: bool,
+    /// Whether a split has no words beside its line.
+    #[prop_or_default]
+    pub omits_verdicts: bool,
     /// Content between the servers and the messages.
     #[prop_or_default]
     pub children: Html,
@@ -118,7 +130,7 @@ pub fn Picture(props: &Props) -> Html {
     let on_canvas = props.blink > Micros(0);
     let (flights, taken) = arrange_messages(props);
     let calls =
-        props.calls.iter().filter_map(|(client, server)| plan.link((*client).into(), (*server).into()));
+        props.calls.iter().filter_map(|(client, server)| plan.line((*client).into(), (*server).into()));
     let path_of = |line: Lane| match scenery {
         Some(scenery) => scenery.layout.path_around_texts(&line, &props.label_boxes),
         None => line.path(0.0, 1.0),
@@ -134,8 +146,8 @@ pub fn Picture(props: &Props) -> Html {
     html! {
         <>
             <svg class="picture" role="img" aria-label={scene.summary.clone() + &split}>
-                <g>{ for scenery.clone().filter(|scenery| scenery.previous.is_some() || !scenery.sides.is_empty()).map(|scenery| html! { <Split {scenery} {quiz} /> }) }</g>
-                <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
+                <g>{ for scenery.clone().filter(|scenery| !scenery.sides.is_empty()).map(|scenery| html! { <Split {scenery} has_verdicts={!quiz && !props.omits_verdicts} /> }) }</g>
+                <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} omits_idle={props.omits_idle_links} />
             </svg>
             <svg class="air" aria-hidden="true">
                 <path class="call-line" d={calls} />
@@ -152,7 +164,7 @@ pub fn Picture(props: &Props) -> Html {
                 <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} links={scene.links.clone()} {taken} />
             </svg>
             // Above the messages, so that none hides a server's name.
-            <svg class="air" aria-hidden="true">
+            <svg class="air glides" aria-hidden="true">
                 <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} groups={groups.clone()} />
             </svg>
             <svg class="air" aria-hidden="true">
@@ -182,9 +194,10 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
         labels: props.labels.clone(),
         resting_places: Vec::new(),
         crashed: scene.crashed_ids(),
+        omits_heartbeats: props.omits_heartbeats,
     };
     // While the clock is off, a script plays without time passing, so its messages wait at their senders.
-    let are_waiting = scene.timers.is_empty() && scene.flights.iter().all(|mark| mark.packet.sent_at == *now);
+    let are_waiting = !props.has_clock && scene.flights.iter().all(|mark| mark.packet.sent_at == *now);
     let has_messages = !(scene.flights.is_empty() && props.lost.is_empty());
     let Some(scenery) = props.scenery.as_ref().filter(|_| has_messages && (are_waiting || !props.playing))
     else {

@@ -113,9 +113,7 @@ fn list_parts(group: &[ServerId], layout: &Layout) -> Vec<Vec<Point>> {
     if layout.floors.is_empty() {
         return vec![own];
     }
-    // A side that is all of one region has its outline already.
-    let sides = layout.floors.iter().filter(|floor| floor.iter().any(|at| !own.contains(at)));
-    sides.map(|floor| floor.iter().copied().filter(|at| own.contains(at)).collect()).collect()
+    layout.floors.iter().map(|floor| floor.iter().copied().filter(|at| own.contains(at)).collect()).collect()
 }
 
 /// Draws the regions, and adds the boxes of their delays to `taken`.

@@ -124,7 +124,7 @@ impl Scene {
         clients.retain(|mark| mark.id != *client);
         let wants =
             if wording.plain || *is_task { String::new() } else { fit_words(command, MAX_MARK_LETTERS) };
-        let mark = ClientMark { id: *client, wants, told, open: false, name };
+        let mark = ClientMark { is_upcoming: true, ..ClientMark::new(*client, wants, told, false, name) };
         clients.insert(clients.partition_point(|other| other.id < *client), mark);
     }
 
@@ -163,7 +163,19 @@ fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) 
     let Some(host) = &machine.host else {
         let term = machine.disk.durable.current_term;
         let (role, state) = (RoleMark::None, StateMark::Crashed);
-        return ServerMark { id, term, role, state, member, word, name, writing: None, clock, has_slow_disk };
+        return ServerMark {
+            id,
+            term,
+            role,
+            state,
+            member,
+            word,
+            name,
+            writing: None,
+            clock,
+            has_slow_disk,
+            is_dim: false,
+        };
     };
     let state = if machine.paused { StateMark::Paused } else { StateMark::Running };
     let term = host.server.current_term;
@@ -179,6 +191,7 @@ fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) 
         writing,
         clock,
         has_slow_disk,
+        is_dim: false,
     }
 }
 
@@ -276,7 +289,7 @@ fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<Client
         true => (String::new(), fit_words(&describe_call(call), MAX_MARK_LETTERS)),
         false => (fit_words(&shown::command(&call.operation.command), MAX_MARK_LETTERS), told),
     };
-    Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
+    Some(ClientMark::new(client.id, wants, told, call.end.is_none(), name))
 }
 
 fn describe_outcome(call: &Call) -> String {

@@ -1,4 +1,4 @@
-//! What surrounds the servers: the walls, floors and verdicts of a split, and a speech bubble.
+//! What surrounds the servers: the dashed line and the verdicts of a split, and a speech bubble.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::ui::draw::geometry::layout::{Layout, LayoutInput};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Lane, Plan, Size, TIMER_RADIUS};
 use crate::ui::draw::glyph::link::LinkMark;
-use crate::ui::draw::glyph::wall::{floor, sign, wall};
+use crate::ui::draw::glyph::wall::{sign, wall};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::screen::TextSize;
@@ -24,11 +24,6 @@ use crate::words::language::phrase;
 pub struct Scenery {
     /// Where everything is.
     pub layout: Rc<Layout>,
-    /// The previous layout, if a split, a heal or a change of servers replaced it. Only such a change is animated.
-    pub previous: Option<Rc<Layout>>,
-    /// The number of such animated changes of layout so far. It is used as a Yew key, so each change restarts the
-    /// animations.
-    pub generation: u32,
     /// The sides; empty unless the network is split.
     pub sides: Vec<Side>,
 }
@@ -80,66 +75,31 @@ pub(crate) fn use_scenery(
     text_size: TextSize,
     sides: &[Side],
 ) -> Scenery {
-    let cache = use_mut_ref(|| None::<(LayoutInput, _, Scenery)>);
-    let details = (addressees, texts, text_size);
-    let sides = sides.to_vec();
-    let layout = || {
-        let mut layout = Layout::for_calls(&input, &details.0, text_size.scale());
+    let layout = use_memo((input, addressees, texts, text_size), |(input, addressees, texts, text_size)| {
+        let mut layout = Layout::for_calls(input, addressees, text_size.scale());
         if !layout.cards.is_empty() {
-            cards::enlarge(&mut layout, &details.1);
+            cards::resize(&mut layout, texts);
         }
-        Rc::new(layout)
-    };
-    let scenery = match cache.take() {
-        Some((old, known, scenery)) if old == input && details == known => Scenery { sides, ..scenery },
-        Some((old, _, scenery)) if old.groups != input.groups => Scenery {
-            layout: layout(),
-            previous: Some(scenery.layout),
-            generation: scenery.generation + 1,
-            sides,
-        },
-        Some((old, _, scenery))
-            if old.servers != input.servers && old.size == input.size && old.groups.is_empty() =>
-        {
-            Scenery {
-                layout: layout(),
-                previous: Some(scenery.layout),
-                generation: scenery.generation + 1,
-                sides,
-            }
-        }
-        Some((_, _, scenery)) => Scenery { layout: layout(), previous: None, sides, ..scenery },
-        None => Scenery { layout: layout(), previous: None, generation: 0, sides },
-    };
-    cache.replace(Some((input, details, scenery.clone())));
-    scenery
+        layout
+    });
+    Scenery { layout, sides: sides.to_vec() }
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SplitProps {
     pub scenery: Scenery,
-    pub quiz: bool,
+    pub has_verdicts: bool,
 }
 
-/// Draws floors, walls and verdicts, and the previous walls while they are taken down.
+/// Draws the dashed line of a split, and the verdicts beside it.
 #[component]
-pub(crate) fn Split(SplitProps { scenery, quiz }: &SplitProps) -> Html {
-    let Scenery { layout, previous, generation, sides } = scenery;
+pub(crate) fn Split(SplitProps { scenery: Scenery { layout, sides }, has_verdicts }: &SplitProps) -> Html {
     let scale = layout.plan.scale;
-    let walls = |layout: &Layout| {
-        layout.walls.iter().map(|piece| wall(*piece, layout.plan.scale.k)).collect::<Html>()
-    };
-    let floors = layout
-        .floors
-        .iter()
-        .zip(sides)
-        .map(|(corners, side)| floor(corners, scale, !quiz && !side.has_majority));
-    let signs = layout.verdict_boxes.iter().zip(sides).filter(|(rect, _)| !quiz && rect.size.width > 0.0);
+    let signs =
+        layout.verdict_boxes.iter().zip(sides).filter(|(rect, _)| *has_verdicts && rect.size.width > 0.0);
     html! {
-        <g key={*generation}>
-            <g class="demolished">{ for previous.as_deref().map(walls) }</g>
-            <g>{ for floors }</g>
-            <g class="walls">{ walls(layout) }</g>
+        <g class="split-marks">
+            <g class="walls">{ for layout.walls.iter().map(|piece| wall(*piece, scale.k)) }</g>
             <g>{ for signs.map(|(rect, side)| sign(*rect, scale, side.has_majority, side.verdict, &side.reason)) }</g>
         </g>
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::facts::Regions;
-use crate::story::tallies::{Ballot, Delivery, Tallies};
+use crate::story::tallies::{Ballot, Delivery, Subject, Tallies};
 use crate::story::voters::VoterGroup;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Lane, Plan, Point, TIMER_RADIUS};
@@ -15,7 +15,7 @@ use crate::ui::view::ring::scenery::Scenery;
 use crate::ui::view::ring::{Props, outline, regions};
 
 /// Returns the votes and counts that may be shown. While a lesson asks a question, all of them are hidden. At real-time
-/// speed, counts that would only flicker are hidden.
+/// speed, counts that would only flicker are hidden. Receipts are counted in the logs, if those are shown.
 pub(super) fn shown_tallies(props: &Props, is_real_time: bool) -> Tallies {
     let mut tallies = match &props.tallies {
         _ if props.quiz => Tallies::default(),
@@ -23,6 +23,11 @@ pub(super) fn shown_tallies(props: &Props, is_real_time: bool) -> Tallies {
         None => Tallies::of(&props.frame.cluster, props.frame.event.as_slice()),
     };
     tallies.counts.retain(|count| !(is_real_time && count.is_fleeting));
+    if props.emphasis.shows_logs {
+        tallies
+            .counts
+            .retain(|count| !matches!(count.subject, Subject::Receipts { .. } | Subject::OlderEntries));
+    }
     tallies
 }
 
@@ -113,7 +118,7 @@ fn draw(labels: &[PlacedLabel], facts: &Facts, regions: (Html, String), is_one_r
                 <g>{ for uncounted }</g>
             </svg>
             // The stylesheet lifts the labels above the messages.
-            <svg class="air tallies lifted" aria-hidden="true">{ labels::view(labels, plan.scale.font) }</svg>
+            <svg class="air tallies lifted glides" aria-hidden="true">{ labels::view(labels, plan.scale.font) }</svg>
         </>
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::raft::ServerId;
 use crate::sim::statement::{Party, Statement};
-use crate::ui::draw::geometry::wall::is_on_floor;
+use crate::ui::draw::geometry::wall::distance_to_floor;
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::link::LinkMark;
 
@@ -88,8 +88,8 @@ pub fn groups(plan: &Plan, links: &[LinkMark]) -> Vec<Vec<ServerId>> {
     groups
 }
 
-/// Returns the side of a split into whose outline the `dragged` server is dropped at `point`; `None` if there is no such
-/// side. Another side's outline also takes a server whose disc only overlaps it.
+/// Returns the side of a split that the `dragged` server joins if it is dropped at `point`. That is another side if the
+/// point is on the stage and nearest to that side, and its own if the point is among its servers. Otherwise `None`.
 pub(super) fn find_side_at(
     dragged: ServerId,
     point: Point,
@@ -104,13 +104,15 @@ pub(super) fn find_side_at(
         }
     }
     let sides = connected_components(members.into_iter().collect(), &joined);
-    let encloses = |side: &&Vec<ServerId>| {
+    let distance = |side: &Vec<ServerId>| {
         let corners: Vec<Point> = side.iter().filter_map(|id| plan.at((*id).into())).collect();
-        let overlap = if side.contains(&dragged) { 0.0 } else { plan.scale.radius };
-        is_on_floor(point, &corners, plan.scale.floor_radius() + overlap)
+        distance_to_floor(point, &corners)
     };
-    let mut own_first = sides.iter().filter(|side| side.contains(&dragged)).chain(&sides);
-    own_first.find(encloses).filter(|_| sides.len() > 1).cloned()
+    let nearest = sides.iter().min_by_key(|side| distance(side) as u32).filter(|_| sides.len() > 1)?;
+    let is_on_stage = (0.0..plan.size.width).contains(&point.x) && (0.0..plan.size.height).contains(&point.y);
+    let is_joined =
+        distance(nearest) <= plan.scale.floor_radius() || is_on_stage && !nearest.contains(&dragged);
+    is_joined.then(|| nearest.clone())
 }
 
 /// Returns the connected components.

@@ -9,6 +9,7 @@ use crate::sim::statement::ClientId;
 use crate::store::{Command, Response, shown};
 use crate::story::commands::{keep_words, name_kind};
 use crate::story::outsider_label;
+use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::state::tools::picture::cells::log;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -23,12 +24,12 @@ pub struct Wording {
 }
 
 impl Wording {
-    /// Returns the word beside a server; empty for a follower on the plain stage.
+    /// Returns the word beside a server; empty for a follower.
     pub(crate) fn role(self, cluster: &Cluster, id: ServerId) -> &'static str {
         let phrase = match words::role_in(cluster, id) {
             "leader" if self.quiz => phrase!("role.leader"),
             "leader" => self.leader(cluster, id),
-            "follower" if self.plain => return "",
+            "follower" => return "",
             // It votes as soon as the leader counts it, though it learns that later.
             "learner" if words::configuration(cluster).is_some_and(|it| it.is_voter(id)) => {
                 return "";
@@ -38,7 +39,6 @@ impl Wording {
             "crashed" | "removed" => outsider_label(cluster, id),
             "paused" => phrase!("log.paused"),
             "candidate" | "pre-candidate" if self.plain => phrase!("label.candidate"),
-            "follower" => phrase!("role.follower"),
             "candidate" => phrase!("role.candidate"),
             "pre-candidate" => phrase!("role.precandidate"),
             "learner" => phrase!("role.learner"),
@@ -81,11 +81,26 @@ pub(crate) fn describe_call(call: &Call) -> String {
 }
 
 /// Returns the beginning of a card's title. `clients` is the number of clients on the stage.
-pub(super) fn name_client(id: ClientId, is_plain: bool, clients: usize) -> String {
+pub(super) fn name_client(mark: &ClientMark, is_plain: bool, clients: usize) -> String {
     match (is_plain, clients) {
+        (false, _) => format!("{}: ", mark.title),
+        (true, _) if mark.title != mark.id.to_string() => mark.title.clone(),
         (true, 1) => phrase!("call.client").to_string(),
-        (true, _) => phrase!("call.client.named", c = id).to_string(),
-        (false, _) => format!("{id}: "),
+        (true, _) => phrase!("call.client.named", c = mark.id).to_string(),
+    }
+}
+
+/// Completes the sentence "A client …" with only the value of its `SET`; `None` for another command, or if it failed.
+pub(super) fn name_written_value(call: &Call) -> Option<String> {
+    let Command::Set { value, .. } = &call.operation.command else { return None };
+    match Reply::of(call) {
+        Reply::Awaited => Some(phrase!("call.writes", what = shown::whole(value)).to_string()),
+        Reply::Answered(Response::Ok, _) => {
+            Some(phrase!("call.wrote", what = shown::whole(value)).to_string())
+        }
+        Reply::Answered(..) | Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
+            None
+        }
     }
 }
 

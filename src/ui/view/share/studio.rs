@@ -126,7 +126,7 @@ fn HiddenRing(Props { studio, stops }: &Props) -> Html {
         let Scene { frame, now, lost, tallies, shot } = &**scene;
         html! {
             <Ring frame={frame.clone()} now={*now} lost={lost.clone()} tallies={tallies.clone()} playing={!shot.is_at_stop}
-                present=true plain={!has_paper_words()} selection={None} select={Callback::noop()} say={Callback::noop()} />
+                present=true is_captured=true plain={!has_paper_words()} selection={None} select={Callback::noop()} say={Callback::noop()} />
         }
     });
     html! {

@@ -1,15 +1,17 @@
-//! The data: each value once, with a dot for every server that holds it, under one verdict.
+//! The data: each value once, under one verdict. Where servers disagree, a value names those that hold it.
 
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::facts::{self, TimeLeft};
-use crate::raft::{ServerId, Time};
+use crate::raft::Time;
 use crate::store::{Bytes, shown, text};
 use crate::story::data::{Agreement, Data, DataLine, Sight};
 use crate::story::log::key_name;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::draw::motion::AnimatedStyle;
+use crate::ui::state::activities::slide::is_open as is_slide;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::action::{Action, TimeAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
@@ -25,19 +27,12 @@ use crate::ui::view::stage::{
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
-/// The number of columns of dots that the width of the verdict and the values takes.
-const RESERVED_COLUMNS: usize = 7;
-/// The number of servers from which dots always become counts.
-const MIN_COUNTED_SERVERS: usize = 10;
-/// The number of holders that are named instead of counted.
-const MAX_NAMED_HOLDERS: usize = 2;
 /// The number of characters that a key gets however little room there is, and in the brief form.
 const MIN_KEY_LETTERS: usize = 10;
 const MAX_BRIEF_KEY_LETTERS: usize = 12;
-/// The width of a line's padding, of its equals sign, of a count of holders, and of the probe for text, in characters.
+/// The width of a line's padding, of its equals sign, and of the probe for text, in characters.
 const PADDING_LETTERS: usize = 2;
 const EQUALS_LETTERS: usize = 4;
-const COUNT_LETTERS: usize = 9;
 const PROBE_LETTERS: f64 = 10.0;
 /// The height of a row of text, and the height that a line with one such row has to spare, in hundredths of a line.
 const TEXT_ROW_HEIGHT: usize = 60;
@@ -57,7 +52,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         can_skip: has_deadlines && expires_by_itself(page),
         skip: page.run.skip().map(|skip| skip.target),
     };
-    html! { <DataSheet moment={Moment(page.run.frame.clone())} quiz={page.is_asking()} has_example={guide::begins_with_idle_write(page.run)} {expiry} send={send.clone()} /> }
+    html! { <DataSheet moment={Moment(page.run.frame.clone())} quiz={page.is_asking()} is_slide={is_slide(page)} has_example={guide::begins_with_idle_write(page.run)} {expiry} send={send.clone()} /> }
 }
 
 /// Returns whether the keys of the visitor's own run expire while time passes. A leader needs its timers for that.
@@ -85,22 +80,23 @@ pub(crate) struct Props {
     pub moment: Moment,
     /// Whether a lesson's question is open, so that the verdict might give its answer away.
     pub quiz: bool,
+    pub is_slide: bool,
     /// Whether the page made the first write by itself.
     pub has_example: bool,
     pub expiry: Expiry,
     pub send: Callback<Msg>,
 }
 
-/// Draws the data. The stylesheet sizes three probes: the room for the lines, one dot's cell, and some text.
+/// Draws the data. The stylesheet sizes three probes: the room for the lines, one line, and some text.
 #[component]
-pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Props) -> Html {
+pub(crate) fn DataSheet(Props { moment, quiz, is_slide, has_example, expiry, send }: &Props) -> Html {
     let (node, (_, height)) = use_measure();
     let is_brief = height > 0.0 && height < MIN_TABLE_HEIGHT;
-    let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
+    let ((room_probe, room), (line_probe, (_, line_height))) = (use_measure(), use_measure());
     let (text_probe, (text_width, _)) = use_measure();
     let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
     let further = use_state_eq(|| FURTHER_LINES);
-    let lines = if is_brief { MAX_BRIEF_VALUES } else { count_fitting(room.1, dot.1, 4).max(1) };
+    let lines = if is_brief { MAX_BRIEF_VALUES } else { count_fitting(room.1, line_height, 4).max(1) };
     let mut sight = Sight {
         lines,
         further_lines: *further,
@@ -111,14 +107,10 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
         is_latest_first: moment.cluster.loads.is_empty(),
         now: expiry.now,
         whole_letters: 0,
+        names_lag: moment.cluster.loads.is_empty(),
     };
     let mut data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
-    let servers = data.groups.concat().len();
-    let has_dots =
-        servers < MIN_COUNTED_SERVERS && servers + RESERVED_COLUMNS <= count_fitting(room.0, dot.0, 99);
-    let letter = text_width / PROBE_LETTERS;
-    let holders = if has_dots { servers as f64 * dot.0 } else { COUNT_LETTERS as f64 * letter };
-    let row_letters = count_fitting(room.0 - holders, letter, 0).saturating_sub(PADDING_LETTERS);
+    let row_letters = count_fitting(room.0, text_width / PROBE_LETTERS, 0).saturating_sub(PADDING_LETTERS);
     let letters = row_letters.saturating_sub(EQUALS_LETTERS);
     if !is_brief && data.lines.iter().any(|line| line.is_old) {
         // Different values of a key get their whole text if the table has the lines for it.
@@ -130,31 +122,45 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
     }
     let latest = data.lines.first().filter(|_| sight.is_latest_first);
     let sheet = use_scroll_to_top(latest.map(|line| (line.key.clone(), line.value.clone())));
-    let wrapped = choose_wrapped(&data, row_letters, count_fitting(100.0 * room.1, dot.1, 0));
+    let wrapped = choose_wrapped(&data, row_letters, count_fitting(100.0 * room.1, line_height, 0));
+    let names = fit_keys(&data, letters);
+    // The values begin in one column, unless a long key would leave them too little room.
+    let key_letters =
+        names.iter().map(|name| count_letters(name)).filter(|it| 5 * it <= 2 * letters).max().unwrap_or(0);
+    use_effect_with((sheet.clone(), key_letters, is_brief), |(sheet, letters, _)| {
+        AnimatedStyle::of(sheet, "--key").into_iter().for_each(|style| style.set(format!("{letters}ch")));
+    });
+    // The names of lagging servers say what the verdict would.
+    let is_explained = data.agreement == Agreement::Behind
+        && data.lines.first().is_some_and(|it| !data.is_shared(it))
+        && data.lines.get(1).is_some_and(|it| it.is_lagging);
+    let first_shared =
+        data.lines.iter().rposition(|it| !data.is_shared(it)).map(|last| last + 1).filter(|_| is_explained);
     let toggle =
         Callback::from(move |key: Bytes| opened.set(Some(key).filter(|key| opened.as_ref() != Some(key))));
     let line = |(nth, (it, name)): (usize, (&DataLine, String))| {
         let is_open = sight.opened.as_ref() == Some(&it.key);
         let differs = it.is_old || data.lines.get(nth + 1).is_some_and(|next| next.is_old);
-        let wraps = wrapped[nth] || differs || it.countdown.is_some() || it.holders.is_empty();
+        let wraps = wrapped[nth] || differs || it.countdown.is_some() || !data.is_shared(it);
         let is_whole = is_open || wrapped[nth] || wraps && count_letters(&shown::whole(&it.key)) <= letters;
         let name = if is_whole { shown::whole(&it.key) } else { name };
         let class = classes!(is_open.then_some("open"), differs.then_some("rival"), wraps.then_some("wraps"));
         let head = html! {
-            <th scope="row" {class}><div>
+            <td {class}><div>
                 { value_button(it, name, is_open, tab_index(nth), &toggle) }
                 if let Some(TimeLeft::Until(deadline)) = it.countdown.filter(|_| expiry.can_skip && !it.is_old) {
                     { skip_button(&it.key, deadline, expiry, send) }
                 }
-            </div></th>
+                { draw_holders(it, &data) }
+            </div></td>
         };
-        line(it, head, &data, has_dots)
+        let heading = (first_shared == Some(nth)).then(|| draw_shared_heading(&data));
+        heading.into_iter().chain([line(it, head)])
     };
-    let has_long_names = data.groups.iter().flatten().any(|id| id.0 >= 10);
     let title = phrase!("data.title").to_string();
     html! {
-        <section class={classes!("data", has_long_names.then_some("long-names"), data.lines.is_empty().then_some("is-empty"))} ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-            <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i><i class="text-probe" ref={text_probe}></i>
+        <section class={classes!("data", is_slide.then_some("on-slide"), data.lines.is_empty().then_some("is-empty"))} ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
+            <i class="room-probe" ref={room_probe}></i><i class="line-probe" ref={line_probe}></i><i class="text-probe" ref={text_probe}></i>
             if is_brief {
                 { one_line(&data, *quiz, send) }
             } else {
@@ -168,8 +174,8 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
                 </header>
                 <div class="sheet" ref={sheet} onscroll={extend_at_end(further, data.lines.len() > lines)}>
                     <table aria-label={title}>
-                        <thead><tr>{ verdict(&data, *quiz, lines) }{ heads(&data, has_dots) }</tr></thead>
-                        <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(fit_keys(&data, letters)).enumerate().map(line) }</tbody>
+                        <thead class={is_explained.then_some("is-explained")}><tr>{ verdict(&data, *quiz, lines) }</tr></thead>
+                        <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(names).enumerate().flat_map(line) }</tbody>
                     </table>
                     if data.lines.is_empty() {
                         <p>{ describe_emptiness(&prefix, *quiz) }</p>
@@ -297,32 +303,31 @@ fn count_other_keys(data: &Data, keys_in_sight: usize) -> Html {
     html! { if others > 0 { <small>{ format!("+{}", phrase!("data.keys", n = others)) }</small> } }
 }
 
-/// Calls `draw` for each server, and says whether a wall is to its left.
-fn for_each_server(data: &Data, draw: impl Fn(ServerId, Option<&'static str>) -> Html) -> Html {
-    let groups = data.groups.iter().enumerate();
-    let servers = groups
-        .flat_map(|(side, group)| group.iter().enumerate().map(move |(nth, id)| (*id, side > 0 && nth == 0)));
-    servers.map(|(id, is_walled)| draw(id, is_walled.then_some("walled"))).collect()
+/// Draws the heading of the values that come after those on which servers disagree.
+fn draw_shared_heading(data: &Data) -> Html {
+    let words = if data.down.is_empty() { phrase!("data.same") } else { phrase!("data.same.up") };
+    html! { <tr key="shared" class="shared"><td>{ words.text() }</td></tr> }
 }
 
-fn heads(data: &Data, has_dots: bool) -> Html {
-    if !has_dots {
-        return html! { <th scope="col" class="count">{ phrase!("data.held_by").to_string() }</th> };
+/// Draws the names of a value's holders; nothing if all servers that are up hold it.
+fn draw_holders(line: &DataLine, data: &Data) -> Html {
+    let groups = data.name_holders(line);
+    let draw =
+        |(names, reason): &(String, String)| html! { <span><b>{ names }</b>{ " " }{ reason }{ " " }</span> };
+    html! {
+        if !groups.is_empty() {
+            <span class="holders"><i class="out-of-sight">{ phrase!("data.held_by").text() }{ " " }</i>{ for groups.iter().map(draw) }</span>
+        }
     }
-    for_each_server(
-        data,
-        |id, class| html! { <th scope="col" {class}><b data-of={id.to_string()}>{ id.to_string() }</b></th> },
-    )
 }
 
-fn line(line: &DataLine, head: Html, data: &Data, has_dots: bool) -> Html {
+fn line(line: &DataLine, head: Html) -> Html {
     let (name, value) = (text::escaped(&line.key), line.value.as_deref().unwrap_or_default());
     html! {
         // A new value is a new row, which lights up.
         <tr key={format!("{name} {value} {}", if line.is_old { line.holders[0].0 } else { 0 })}
             class={line.is_old.then_some("old")} data-key={name.clone()} data-about={key_name(&line.key)}>
             { head }
-            { if has_dots { for_each_server(data, |id, class| dot(line, data, id, class)) } else { count(line, data) } }
         </tr>
     }
 }
@@ -396,27 +401,6 @@ fn skip_button(key: &[u8], deadline: Time, expiry: &Expiry, send: &Callback<Msg>
     };
     let onclick = send_on_click(msg, send);
     html! { <button class="btn to-deadline" aria-label={name.clone()} title={name} {onclick}>{ text.text() }</button> }
-}
-
-fn dot(line: &DataLine, data: &Data, id: ServerId, class: Option<&'static str>) -> Html {
-    let (preferences, name) = match line.holders.contains(&id) {
-        true => ("dot", phrase!("data.has")),
-        false if data.down.contains(&id) => ("dot down", phrase!("log.crashed")),
-        false => ("dot lacking", phrase!("data.lacks")),
-    };
-    html! { <td {class}><i class={preferences} role="img" aria-label={name.to_string()}></i></td> }
-}
-
-fn count(line: &DataLine, data: &Data) -> Html {
-    let (n, all) = (line.holders.len(), data.groups.concat().len());
-    let text = match n {
-        // "Held by 0" would read as a lost value.
-        0 => phrase!("data.held_by.none").to_string(),
-        _ if n == all => phrase!("data.held_by.all", n = n).to_string(),
-        1..=MAX_NAMED_HOLDERS => line.holders.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "),
-        _ => phrase!("data.held_by.some", n = n, all = all).to_string(),
-    };
-    html! { <td class="count">{ text }</td> }
 }
 
 fn finder(prefix: &UseStateHandle<String>, key_count: usize) -> Html {

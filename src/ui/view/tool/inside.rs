@@ -4,6 +4,7 @@ mod checks;
 mod memory;
 mod mistake;
 mod servers;
+mod slide;
 mod traffic;
 
 use std::rc::Rc;
@@ -22,18 +23,20 @@ use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::state::activities::slide::shows_close_up;
 use crate::ui::state::model::action::Command;
 use crate::ui::state::model::activity::Role;
 use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::run::Run;
 use crate::ui::state::run::action_list;
 use crate::ui::state::time::inside;
 use crate::ui::view::button::{button, listed_buttons, send_on_click};
 use crate::ui::view::inspector::Details;
 use crate::ui::view::inspector::annotated::AnnotatedMessage;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
 use crate::{story, words};
 
 pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
@@ -55,32 +58,44 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
             </>
         }
     };
-    let next = match (flight, state.uncovered) {
-        (Some(_), _) => phrase!("inside.arrive"),
-        (None, Some(count)) if count < close_up.count_answers() => phrase!("inside.uncover"),
-        (None, Some(_)) => phrase!("inside.happen"),
-        (None, None) if state.guesses_first => phrase!("inside.guess.next"),
-        (None, None) => phrase!("inside.next", s = close_up.server),
-    };
+    let is_slide = shows_close_up(page);
     let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < page.run.now);
     html! {
         <>
             <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!page.run.playback.playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
+                if is_slide {
+                    { slide::Decision { close_up, cluster: &page.run.frame.cluster, uncovered: state.uncovered, mistake: state.mistake, send }.view() }
+                } else {
                 <Decision close_up={close_up.clone()} moment={Moment(page.run.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+                }
             </div>
             if let Some(flight) = flight.filter(|_| page.screen.section().is_none()) {
                 <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Pressed(it).into())) }</div>
             }
             { fold(Section::More, phrase!("menu.more").text(), page, send, more) }
             <div class="decision-controls">
-                if matches!(page.role, Role::FreePlay) { { button("link-button", phrase!("inside.all").text(), InsideAction::Show(None).into(), send) } }
+                if matches!(page.role, Role::FreePlay) && !is_slide { { button("link-button", phrase!("inside.all").text(), InsideAction::Show(None).into(), send) } }
                 <button class="btn plain" role="switch" aria-checked={state.guesses_first.to_string()} onclick={send_on_click(InsideAction::SwitchGuessing.into(), send)}>
                     <i class="switch"></i>{ phrase!("inside.guess").text() }
                 </button>
-                { button("btn", phrase!("dock.back").text(), InsideAction::Step(Direction::Back).into(), send) }
-                { button("btn primary", &next.to_string(), InsideAction::Step(Direction::Onward).into(), send) }
+                // A slide's own Back and Next do the same.
+                if !is_slide {
+                    { button("btn", phrase!("dock.back").text(), InsideAction::Step(Direction::Back).into(), send) }
+                    { button("btn primary", &name_next(page.run, close_up).to_string(), InsideAction::Step(Direction::Onward).into(), send) }
+                }
             </div>
         </>
+    }
+}
+
+/// Returns the label of the button that goes on.
+pub(crate) fn name_next(run: &Run, close_up: &CloseUp) -> Phrase {
+    match run.inside.uncovered {
+        _ if run.inside.valid_at.is_some_and(|it| it.message.is_some()) => phrase!("inside.arrive"),
+        Some(count) if count < close_up.count_answers() => phrase!("inside.uncover"),
+        Some(_) => phrase!("inside.happen"),
+        None if run.inside.guesses_first => phrase!("inside.guess.next"),
+        None => phrase!("inside.next", s = close_up.server),
     }
 }
 

@@ -9,8 +9,9 @@ use crate::story::data::{Data, Sight};
 use crate::story::inside::logs::{AlignedLogs, Cell, Change};
 use crate::story::inside::messages::{self, Summary};
 use crate::story::inside::questions;
-use crate::story::log::{LogCell, LogTable, Room};
+use crate::story::log::{LogCell, LogTable, Note, Room, list_notes};
 use crate::story::sides::sides;
+use crate::story::tallies::Tallies;
 use crate::story::{self, Diagnosis};
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::state::first_screen::guide;
@@ -213,7 +214,10 @@ fn logs(run: &Run) -> Vec<String> {
     );
     let lost = table.lost.iter().flatten().map(|it| format!("lost: entry {} of term {}", it.index, it.term));
     lines.push(join(lost, " | "));
+    let counts = Tallies::of(&run.frame.cluster, run.player.events()).counts;
+    let notes = list_notes(&run.frame.cluster, &counts, None);
     for group in table.groups {
+        let own = notes.iter().filter(|note| group.rows.iter().any(|row| row.servers.contains(&note.server)));
         let with_snapshot = group.rows.iter().filter(|row| !row.snapshot_data.is_empty());
         lines.push(join(
             with_snapshot.map(|row| format!("{} snapshot: {}", row.servers[0], row.snapshot_data)),
@@ -223,7 +227,7 @@ fn logs(run: &Run) -> Vec<String> {
             .rows
             .iter()
             .map(|row| join([format!("{}:", row.servers[0]), join(row.cells.iter().map(cell), " ")], " "));
-        lines.push(join(rows.chain([group.waiting]), " | "));
+        lines.push(join(rows.chain(own.map(Note::describe)), " | "));
     }
     lines
 }

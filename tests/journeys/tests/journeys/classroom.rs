@@ -23,9 +23,8 @@ const INSPECT: &str = "const body = document.querySelector('.slots')?.closest('.
     const isUnread = body.scrollHeight - body.clientHeight - body.scrollTop > 8;
     if (isUnread && document.querySelector('.onward').textContent !== 'Read on') faults.push('a part of the text is skipped');
     if (size(body) < innerWidth / 72) faults.push('the text is small');
-    const data = document.querySelector('table[aria-label=Data], [data-decides]') ?? document.querySelector('.memory');
-    const bottom = data.closest('.tool-body')?.getBoundingClientRect().bottom ?? innerHeight;
-    if (data.getBoundingClientRect().bottom > bottom || size(data) < innerWidth / 72) faults.push('the data or the close-up is hard to see');
+    const closeUp = document.querySelector('.shows-close-up .tool-body');
+    if (closeUp && closeUp.scrollHeight > closeUp.clientHeight + 2) faults.push('the close-up is cut off');
     return [document.querySelector('.place span').textContent, faults]";
 
 /// Whether the open step has shown all that it has.
@@ -106,7 +105,7 @@ fn page_down_plays_the_long_plan() {
 #[test]
 fn a_slide_shows_its_point_once_and_in_words_that_the_class_knows() {
     /// Whether nothing covers the close-up's row for `votedFor`.
-    const SHOWS_VOTE: &str = "[...document.querySelectorAll('.memory th')].filter(it => it.textContent === 'votedFor').some(it => {
+    const SHOWS_VOTE: &str = "[...document.querySelectorAll('.decision .named-value span')].filter(it => it.textContent === 'votedFor').some(it => {
         const box = it.getBoundingClientRect();
         return it.contains(document.elementFromPoint(box.left + 2, box.top + 0.8 * box.height));
     })";
@@ -144,6 +143,31 @@ fn a_slide_shows_its_point_once_and_in_words_that_the_class_knows() {
         press_until(".is-told").await;
         page.wait_for_text("Two leaders have committed different entries").await;
         assert!(!page.text().await.contains("Leader Completeness"));
+    });
+}
+
+#[test]
+fn the_controls_of_a_slide_appear_on_demand_and_leave_the_subject_alone() {
+    const CONTROLS: &str = "[...document.querySelectorAll('.time, .stage > .acts, .command')]";
+    const SUBJECT: &str = "return JSON.stringify(document.querySelector('.logs').getBoundingClientRect())";
+    journey("a slide's controls", async |page: Page| {
+        let projector = Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true };
+        page.emulate_screen(&projector, THEMES[0]).await;
+        page.navigate(&format!("{}#plan=90&lesson=07-partitions&step=healed", page.address().await)).await;
+        page.wait_until("document.querySelector('.shows-logs.paused .ask-card')").await;
+        page.wait_until_idle().await;
+        let wait_for_controls = async |count: usize| {
+            let shown = format!("{CONTROLS}.filter(it => getComputedStyle(it).opacity === '1').length");
+            page.wait_until(&format!("{shown} === {count}")).await;
+        };
+        wait_for_controls(0).await;
+        let subject: String = page.eval(SUBJECT, vec![]).await;
+        page.eval::<()>("document.querySelector('#play').focus()", vec![]).await;
+        wait_for_controls(1).await;
+        page.send_mouse_event("mouseMoved", page.centre_of("document.querySelector('.slide-title')").await)
+            .await;
+        wait_for_controls(page.count(".time, .stage > .acts, .command").await).await;
+        assert_eq!(page.eval::<String>(SUBJECT, vec![]).await, subject);
     });
 }
 

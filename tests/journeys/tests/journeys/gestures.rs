@@ -217,9 +217,9 @@ async fn servers_are_partitioned(page: &Page) {
     let field = page.centre_of("document.querySelector('.field')").await;
     drag(page, page.centre_of(&from).await, field).await;
     page.wait_for("S2 alone", async |page| page.console_text().await.contains("| S2").then_some(())).await;
-    // The split has moved the servers.
+    // The split may have moved the servers.
     page.wait_until(
-        "document.querySelector('.wall') && !document.getAnimations().some(it => it.transitionProperty)",
+        "document.querySelector('.wall') && !document.getAnimations().some(it => it.effect.target.matches('.server'))",
     )
     .await;
     drag(page, page.centre_of(&from).await, page.centre_of(&onto).await).await;

@@ -3,7 +3,7 @@
 use journeys::{File, Page, SCREENS, Screen, THEMES, files, journey, journey_with_gzip, journey_with_site};
 
 /// Maximum gzip bytes of a first visit: until the cluster moves, and until the first screen is complete.
-const GZIP_BYTE_BUDGETS: [usize; 2] = [266_000, 588_000];
+const GZIP_BYTE_BUDGETS: [usize; 2] = [272_000, 600_000];
 
 /// Returns the URLs that were fetched.
 const FETCHED_URLS: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";

@@ -14,7 +14,7 @@ const SCREENS: [Screen; 4] = [
 
 const VOTES: &str = "return [...document.querySelectorAll('[data-vote]')].map(({ dataset: it }) => `${it.voter} ${it.vote} ${it.candidate}`)";
 const COUNTS: &str = "return [...document.querySelectorAll('[data-count]')]
-    .map(it => `${it.closest('[data-labels]').dataset.labels} ${it.dataset.count} ${it.dataset.voters ?? ''}`.trim())";
+    .map(it => `${it.closest('[data-labels]')?.dataset.labels ?? it.closest('tr').querySelector('[data-of]').dataset.of} ${it.dataset.count} ${it.dataset.voters ?? ''}`.trim())";
 /// Returns the smallest disc's diameter and the smallest gap between two discs.
 const DISCS: &str = "const discs = [...document.querySelectorAll('.stage .server > .disc')].map(it => it.getBoundingClientRect());
     const gap = (a, b) => Math.hypot(a.x + a.width / 2 - b.x - b.width / 2, a.y + a.height / 2 - b.y - b.height / 2) - (a.width + b.width) / 2;
@@ -131,18 +131,16 @@ fn nine_servers_keep_their_room_beside_a_tool() {
     });
 }
 
-/// `ui::view::logs::captions::tests` tries many more runs, but only with estimated widths of texts.
 #[test]
-fn the_outline_holds_exactly_the_saved_entries_and_its_label_is_at_the_last() {
-    journey("words under the logs", async |page: Page| {
+fn the_line_bounds_exactly_the_saved_entries_and_a_count_covers_none() {
+    journey("the line and the counts", async |page: Page| {
         let waiting = "cluster 3; set timers=off fsync=0ms; timeout S1; settle; partition S1 | S2 S3; SET x 1 @S1; settle";
         for (screen, language) in [(&SCREENS[3], "en"), (&SCREENS[3], "es"), (&SCREENS[2], "en")] {
             open(&page, screen, language, waiting).await;
             for lines in ["pause", "timeout S2; settle; c2: SET y 2 @S2; settle", "heal"] {
                 enter(&page, lines).await;
                 page.wait_until_idle().await;
-                assert!(page.count(".under .saved").await > 0, "{language}, {lines}");
-                assert_eq!(page.count(".under .waits").await > 0, lines != "heal", "{language}, {lines}");
+                assert_eq!(page.count(".log [data-count='1/2'] circle").await, 3, "{language}, {lines}");
                 assert_eq!(
                     list(&page, FIND_FALSE_CAPTIONS).await,
                     [""; 0],
@@ -168,7 +166,7 @@ fn any_entry_of_a_long_log_can_be_looked_up() {
         for what in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(what, past).await;
         }
-        page.wait_until("document.querySelector(`[data-entry='S1:12']:not([data-fold])`)").await;
+        page.wait_until("document.querySelector(`[data-entry='S1:9']:not([data-fold])`)").await;
         page.click_button("Back to the newest").await;
         page.wait_until("document.querySelector(`[data-entry='S1:30']:not([data-fold])`)").await;
 

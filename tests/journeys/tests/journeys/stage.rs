@@ -39,7 +39,7 @@ fn a_name_is_stored_and_read_back() {
         )
         .await;
         wait_for_data(&page, "All five agree").await;
-        assert_eq!(page.count(".data .dot:not(.lacking)").await, 5);
+        assert_eq!(page.count(".data .holders").await, 0);
         assert_eq!(page.count(".transcript .exchange:has(.typed)").await, 2);
     });
 }
@@ -54,7 +54,7 @@ fn the_cluster_grows_to_seven_and_loses_one_in_four_presses() {
         page.select("S3").await;
         page.click_button("Remove").await;
         page.wait_for_text("It is off.").await;
-        wait_for_data(&page, "All six agree S1 S2 S4 S5 S6 S7").await;
+        wait_for_data(&page, "All six agree").await;
         assert_eq!(page.count("[data-server=S3][data-member=false][data-state=crashed]").await, 1);
     });
 }

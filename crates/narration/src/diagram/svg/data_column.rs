@@ -46,7 +46,7 @@ impl<'a> DataColumn<'a> {
             let words = if self.has_heading { fit_value(self.data, line, self.width) } else { print(line) };
             Some((words?, line.is_old))
         };
-        let keys = self.keys.iter().filter(|_| self.data.groups.iter().any(|group| group.contains(&id)));
+        let keys = self.keys.iter().filter(|_| self.data.members.contains(&id));
         keys.map(|key| describe(key).unwrap_or_else(|| (phrase!("diagram.no_value").to_string(), true)))
             .collect()
     }
@@ -62,7 +62,7 @@ fn print(line: &DataLine) -> Option<String> {
 
 /// Returns whether the running servers don't all have the same value for a key.
 pub(super) fn differs(data: &Data, key: &Bytes) -> bool {
-    let running = data.groups.iter().flatten().filter(|id| !data.down.contains(id)).count();
+    let running = data.members.iter().filter(|id| !data.down.contains(id)).count();
     lines_of(data, key).any(|line| line.holders.len() < running)
 }
 

@@ -1,15 +1,16 @@
 //! Draws each server's log and data at the end of its row.
 
-use super::Ruler;
 use super::data_column::{DataColumn, differs, fit_key, fit_value, list_keys};
-use super::shapes::{Paint, flag, line, rounded, text};
-use crate::diagram::figure::{Area, Figure, Line};
-use crate::diagram::labels::{shorten, small_width_of, width_of};
+use super::shapes::{Paint, rounded, text};
+use super::{EntryBox, Ruler, frame_row};
+use crate::diagram::figure::{Area, Figure};
+use crate::diagram::labels::{FONT, shorten, small_width_of, width_of};
+use crate::facts::Status;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::store::Bytes;
 use crate::story::data::{Data, DataLine, Sight};
-use crate::story::log::{Column, Face, Label, LogCell, LogLine, LogTable, Pointers, Purpose, Room, Shade};
+use crate::story::log::{Column, Face, Label, LogCell, LogLine, LogTable, Pointers, Purpose, Room};
 use crate::words::language::phrase;
 
 /// The width of a character in a log. The second width is used if it lets more entries fit, without their commands.
@@ -47,7 +48,7 @@ impl Holdings<'_> {
     pub(super) fn draw_final_logs(&self, room: LogRoom) -> (String, i32) {
         let (logs, width) = self.draw_logs(room);
         let (title, top) = (phrase!("diagram.logs").text(), self.figure.style.clients_at);
-        let key = format!("{}: {}", phrase!("diagram.key.dashed"), phrase!("log.unsaved"));
+        let key = format!("{}: {}", phrase!("diagram.key.hollow"), phrase!("log.unsaved"));
         let heading = text(room.left, top - 22, title, self.paint.ink, BOLD)
             + &text(room.left, top - 4, &key, self.paint.grey, SMALL);
         if width == 0 {
@@ -88,13 +89,11 @@ impl Holdings<'_> {
                 r#"text-anchor="end" font-weight="600""#,
             )
         };
-        let dashed = format!("{}: {}", phrase!("diagram.key.dashed"), phrase!("log.unsaved"));
-        let remarks = [dashed, phrase!("diagram.key.underlined").to_string()].into_iter().zip([33, 49]);
-        // When the rows are close together, the log's indexes are drawn where these remarks would be.
-        let remarks = remarks.filter(|_| self.figure.style.row_distance >= 54);
+        let key = format!("{}: {}", phrase!("diagram.key.hollow"), phrase!("log.unsaved"));
         let width = data_end.map_or(width, |end| end - left);
-        let remarks = remarks.filter(|(words, _)| small_width_of(words) <= width);
-        remarks.map(|(words, y)| text(left, y, &words, self.paint.grey, SMALL)).collect::<String>()
+        // When the rows are close together, the log's indexes are drawn where the key would be.
+        let has_key = self.figure.style.row_distance >= 54 && small_width_of(&key) <= width;
+        text(left, 33, if has_key { &key } else { "" }, self.paint.grey, SMALL)
             + &text(left, 15, phrase!("log.title").text(), self.paint.ink, BOLD)
             + &data_end.map(data).unwrap_or_default()
     }
@@ -107,9 +106,17 @@ impl Holdings<'_> {
             (figure.style.row_distance - 4).min(if figure.style.row_distance < 54 { 22 } else { 26 });
         let has_roles = figure.style.row_distance >= MIN_DISTANCE_FOR_ROLES;
         let first_row = figure.rows.first().map_or(0, |(id, _)| figure.y((*id).into()));
-        let ruler = Ruler { table: &table, left: room.left, hundred_letters: 100 * letter_width as usize };
+        let hundred_letters = 100 * letter_width as usize;
+        let ruler = Ruler {
+            table: &table,
+            left: room.left,
+            hundred_letters,
+            right: room.left + room.width,
+            font: 12,
+        };
         let top = first_row - height / 2 - if has_roles { 22 } else { 6 };
-        let mut drawn = frame_spans(top - 11, 14, &ruler.draw_band_headings(paint.grey));
+        let mut drawn = frame_row(top - 11, 14, SMALL, &ruler.draw_band_headings(paint.grey));
+        drawn += &self.draw_saved(ruler, top + 3, height);
         for (nth, column) in table.columns.iter().enumerate() {
             let left = ruler.locate(column.first().previous());
             let width = ruler.locate(column.index) - left - letter_width / 2;
@@ -124,7 +131,12 @@ impl Holdings<'_> {
         let mut x = ruler.locate(table.end());
         for (id, log) in lines(&table) {
             let y = figure.y(id.into());
-            drawn += &frame_spans(y - height / 2, height, &ruler.draw_spans(log, Pointers::default(), paint));
+            drawn += &frame_row(
+                y - height / 2,
+                height,
+                SMALL,
+                &ruler.draw_spans(log, Pointers::default(), false, paint),
+            );
             if has_roles {
                 let words = describe_role(log, room.width);
                 drawn += &text(room.left, y - height / 2 - 4, &words, paint.grey, SMALL);
@@ -132,6 +144,22 @@ impl Holdings<'_> {
             }
         }
         (drawn, x - room.left)
+    }
+
+    /// Draws the band and the line of the saved entries, from `top` down to under the last log, whose boxes are `height` high.
+    fn draw_saved(&self, ruler: Ruler, mut top: i32, height: i32) -> String {
+        let mut drawn = String::new();
+        let mut above = None;
+        for (id, _) in &self.figure.rows {
+            let own =
+                lines(ruler.table).find(|(server, _)| server == id).map_or(&[][..], |(_, log)| &log.saved);
+            let bottom = self.figure.y((*id).into()) + height / 2 + 2;
+            drawn +=
+                &frame_row(top, bottom - top, "", &ruler.draw_saved(above.unwrap_or(own), own, self.paint));
+            above = Some(own);
+            top = bottom;
+        }
+        drawn
     }
 
     /// Draws each server's values, right-aligned at `right`. If the first key has no room beside its values, it is written
@@ -225,12 +253,12 @@ impl Holdings<'_> {
         let room = Room {
             letters,
             rows: usize::MAX,
-            focus: None,
             purpose: Purpose::Explanation,
             is_bare: true,
             has_terms: true,
             has_paper_words: self.figure.style.has_paper_words,
             is_quiz: self.paint.hides_verdicts,
+            ..Room::default()
         };
         LogTable::of(self.cluster, room)
     }
@@ -245,57 +273,27 @@ impl Holdings<'_> {
 
     /// Draws an entry with its term, and with its command if the column has room for that. Other cells are left to the spans.
     fn draw_cell(&self, id: ServerId, (table, log): (&LogTable, &LogLine), nth: usize, area: Area) -> String {
-        let Paint { ink, surface, .. } = *self.paint;
-        let (middle, base) = (area.left + area.width / 2, area.top + area.height / 2 + 5);
         let column = &table.columns[nth];
-        let LogCell::Entry { term, ref face, status, is_applied, .. } = log.cells[nth] else {
+        let LogCell::Entry { term, ref face, status, changes_members, .. } = log.cells[nth] else {
             return String::new();
         };
-        let (fill, on_fill) = self.paint.term(term);
         let original = table.original_of(column, &log.cells[nth]);
         let repeated = original.map(|it| format!(r#" data-repeated="{it}""#)).unwrap_or_default();
-        let (frame, letters) = match Shade::of(column.index, status, log.known_to) {
-            Shade::Solid if original.is_some() => {
-                (format!(r#"fill="{surface}" stroke="{fill}" stroke-width="2""#), ink)
-            }
-            Shade::Pale => {
-                (format!(r#"fill="{fill}" fill-opacity="0.16" stroke="{fill}" stroke-width="1.5""#), ink)
-            }
-            Shade::Dashed => {
-                (format!(r#"fill="{fill}" fill-opacity="0.16" stroke="{ink}" stroke-dasharray="3 2""#), ink)
-            }
-            Shade::Solid => (format!(r#"fill="{fill}" stroke="{fill}""#), on_fill),
+        let bare = Face { label: Label::Blank, ..face.clone() };
+        let entry = EntryBox {
+            term,
+            face: if self.figure.style.is_upright() { &bare } else { face },
+            is_saved: status != Status::Stored,
+            is_dim: false,
+            is_repeat: original.is_some(),
+            changes_members,
         };
-        let Face { term: name, label } = face;
-        let words = match label {
-            _ if self.figure.style.is_upright() => text(middle, base, name, letters, CENTRED),
-            Label::Words(words) => text(middle, base, &format!("{name} | {words}"), letters, CENTRED),
-            Label::Flag => text(middle - 7, base, name, letters, CENTRED) + &flag(middle + 5, base, letters),
-            Label::Blank => text(middle, base, name, letters, CENTRED),
-        };
-        // The sign is a badge on the entry's lower edge, because before the term it would read as "not term 2".
-        let sign = (log.conflict == Some(column.index)).then(|| {
-            let (x, y) = (middle.min(area.left + 10), area.bottom() + 1);
-            format!(r#"<circle cx="{x}" cy="{y}" r="7" fill="{ink}"/>"#)
-                + &text(x, y + 4, "≠", surface, CENTRED)
-        });
-        let words = words + &sign.unwrap_or_default();
-        let under = Line { from: (area.left, area.bottom()), to: (area.right(), area.bottom()) };
-        let under = if is_applied { line(under, ink, r#"stroke-width="3""#) } else { String::new() };
         let (index, status) = (column.index, status.name());
         format!(
-            r#"<g data-entry="{id}:{index}" data-term="{term}" data-status="{status}"{repeated}>{}{under}{words}</g>"#,
-            rounded(area, &frame)
+            r#"<g data-entry="{id}:{index}" data-term="{term}" data-status="{status}"{repeated}>{}</g>"#,
+            entry.draw(area, FONT, self.paint)
         )
     }
-}
-
-/// Gives spans or their headings a line of this height.
-fn frame_spans(top: i32, height: i32, spans: &str) -> String {
-    if spans.is_empty() {
-        return String::new();
-    }
-    format!(r#"<svg y="{top}" height="{height}" overflow="visible" {SMALL}>{spans}</svg>"#)
 }
 
 /// Returns each server of a table with its log.

@@ -197,12 +197,8 @@ pub(super) fn crown(x: i32, y: i32, fill: &str) -> String {
     path(x - 7, y, CROWN, &format!(r#"fill="{fill}""#))
 }
 
-/// Draws the flag of the empty entry that begins a term. The foot of its pole is at (`x`, `y`).
-pub(super) fn flag(x: i32, y: i32, ink: &str) -> String {
-    path(
-        x,
-        y,
-        "v-11l8 3l-8 3",
-        &format!(r#"fill="{ink}" stroke="{ink}" stroke-width="1.5" stroke-linejoin="round""#),
-    )
+/// Writes the quotient of two positive numbers with two decimals.
+pub(super) fn divide(number: i32, divisor: i32) -> String {
+    let hundredths = 100 * number / divisor;
+    format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }

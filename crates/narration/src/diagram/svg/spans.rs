@@ -4,14 +4,15 @@
 //! The shapes fill the height of the `<svg>` element that the caller puts around them, and inherit its type.
 
 use super::shapes::{Paint, escape};
+use crate::facts::Status;
 use crate::raft::Index;
-use crate::story::log::{Band, Fill, LogLine, LogTable, Pointers, Shade, Span, name_range};
+use crate::story::log::{Band, Fill, LogLine, LogTable, Pointers, Span, name_range};
 use crate::words::count_letters;
 
 /// The least width of an entry that gets a notch in its span, in pixels.
 const MIN_NOTCHED_WIDTH: i32 = 4;
-/// The space between a log's end and the words after it, without and with a receipt, in hundredths of a character.
-const NOTE_INDENTS: [usize; 2] = [50, 200];
+/// The space between a log's end and the words after it, in hundredths of a character.
+const NOTE_INDENT: usize = 50;
 
 /// Turns the positions of a table into pixels.
 #[derive(Clone, Copy)]
@@ -21,6 +22,10 @@ pub struct Ruler<'a> {
     pub left: i32,
     /// The width of a hundred characters, in pixels.
     pub hundred_letters: usize,
+    /// The table's right edge, in pixels.
+    pub right: i32,
+    /// The size of the type of the words around the entries, in pixels.
+    pub font: i32,
 }
 
 impl Ruler<'_> {
@@ -29,19 +34,20 @@ impl Ruler<'_> {
         self.to_pixels(self.table.locate(index))
     }
 
-    fn to_pixels(self, position: usize) -> i32 {
+    pub(super) fn to_pixels(self, position: usize) -> i32 {
         self.left + (position * self.hundred_letters / 10_000) as i32
     }
 
-    /// Draws a row's spans, the words after its end, and those of the `marks` that point into a past.
+    /// Draws a row's spans, the words after its end, and those of the `marks` that point into a past. With
+    /// `shows_applied`, the spans that the server has applied are underlined.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn draw_spans(&self, line: &LogLine, marks: Pointers, paint: &Paint) -> String {
+    pub fn draw_spans(&self, line: &LogLine, marks: Pointers, shows_applied: bool, paint: &Paint) -> String {
         let mut drawn = String::new();
         for span in &line.spans {
-            drawn += &self.draw_span(span, paint);
+            drawn += &self.draw_span(span, shows_applied, paint);
         }
         if !line.end_note.is_empty() {
-            let x = self.to_pixels(self.table.locate(line.end) + NOTE_INDENTS[usize::from(line.has_receipt)]);
+            let x = self.to_pixels(self.table.locate(line.end) + NOTE_INDENT);
             drawn += &write(x, "start", paint.ink, &line.end_note);
         }
         let is_in_past =
@@ -57,32 +63,34 @@ impl Ruler<'_> {
         drawn
     }
 
-    fn draw_span(&self, span: &Span, paint: &Paint) -> String {
+    fn draw_span(&self, span: &Span, shows_applied: bool, paint: &Paint) -> String {
         let Paint { ink, grey, surface, .. } = *paint;
         let left = self.to_pixels(span.left);
         let width = (self.to_pixels(span.right) - left - 1).max(1);
         let block = |look: &str| format!(r#"<rect x="{left}" width="{width}" height="100%" {look}/>"#);
-        let is_solid = span.shade == Shade::Solid;
-        let dashes = if span.shade == Shade::Dashed { r#" stroke-dasharray="3 2""# } else { "" };
+        let is_saved = span.status != Status::Stored;
         let mut text_colour = ink;
         let mut drawn = match &span.fill {
             Fill::Snapshot => {
-                block(&format!(r#"rx="4" fill="{surface}" stroke="{grey}" stroke-width="1.5"{dashes}"#))
+                let opacity = if is_saved { 0.2 } else { 0.0 };
+                block(&format!(
+                    r#"rx="4" fill="{grey}" fill-opacity="{opacity}" stroke="{grey}" stroke-width="1.5""#
+                ))
             }
-            Fill::Term(term) if is_solid => {
+            Fill::Term(term) if is_saved => {
                 let (colour, on_colour) = paint.term(*term);
                 text_colour = on_colour;
                 block(&format!(r#"fill="{colour}""#)) + &self.draw_notches(span, surface)
             }
             Fill::Term(term) => {
                 let colour = paint.term(*term).0;
-                block(&format!(r#"fill="{colour}" fill-opacity="0.16" stroke="{colour}"{dashes}"#))
+                block(&format!(r#"fill="{surface}" stroke="{colour}" stroke-width="1.5""#))
                     + &self.draw_notches(span, colour)
             }
             Fill::Pale(stripes) => {
-                let look = match is_solid {
+                let look = match is_saved {
                     true => format!(r#"fill="{ink}" fill-opacity="0.11""#),
-                    false => format!(r#"fill="none" stroke="{grey}"{dashes}"#),
+                    false => format!(r#"fill="{surface}" stroke="{grey}""#),
                 };
                 let mut drawn = block(&look);
                 let mut x = left;
@@ -95,7 +103,7 @@ impl Ruler<'_> {
                 drawn
             }
         };
-        if span.is_applied {
+        if span.is_applied && shows_applied {
             // A pale past has a pale line, so that the recent entries stand out.
             let colour = if matches!(span.fill, Fill::Pale(_)) { grey } else { ink };
             drawn += &format!(r#"<rect x="{left}" y="91%" width="{width}" height="9%" fill="{colour}"/>"#);
@@ -138,8 +146,16 @@ impl Ruler<'_> {
     }
 }
 
+/// Gives what a [`Ruler`] has drawn a row of its own in a larger picture. `look` are further attributes, such as the type.
+pub fn frame_row(top: i32, height: i32, look: &str, drawn: &str) -> String {
+    if drawn.is_empty() {
+        return String::new();
+    }
+    format!(r#"<svg y="{top}" height="{height}" overflow="visible" {look}>{drawn}</svg>"#)
+}
+
 /// Writes words at half of the height.
-fn write(x: i32, anchor: &str, colour: &str, words: &str) -> String {
+pub(super) fn write(x: i32, anchor: &str, colour: &str, words: &str) -> String {
     format!(
         r#"<text x="{x}" y="50%" dy="0.36em" text-anchor="{anchor}" fill="{colour}">{}</text>"#,
         escape(words)

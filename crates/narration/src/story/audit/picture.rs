@@ -1,4 +1,4 @@
-//! Checks the picture in any run, even one with a rule off: each cell's status, the outline, the labels of counts, and the
+//! Checks the picture in any run, even one with a rule off: each cell's status, the band of saved entries, the labels of counts, and the
 //! verdict on the data.
 
 use super::entries::Entries;
@@ -73,7 +73,7 @@ pub(super) fn check(checked: &CheckedCluster, events: &[Event], entries: &Entrie
         LogTable::of(cluster, Room { letters, has_paper_words: events.len().is_multiple_of(2), ..ROOM });
     for group in &table.groups {
         group.rows.iter().try_for_each(|row| check_cells(cluster, entries, &table.columns, row))?;
-        check_outline(cluster, entries, group)?;
+        check_band(cluster, entries, group)?;
     }
     check_faces(cluster, &table)?;
     for lost in table.lost.iter().flatten() {
@@ -137,36 +137,21 @@ fn check_faces(cluster: &Cluster, table: &LogTable) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks by position that the outline holds the committed entries and no others, and that it names the highest index.
-fn check_outline(cluster: &Cluster, entries: &Entries, group: &LogGroup) -> Result<(), String> {
-    let path = group.trace_outline(&|x, y| format!("{x} {y}"));
-    let walls = list_vertical_sides(&path);
+/// Checks that the band holds the committed entries and no others, and that the group names the highest index.
+fn check_band(cluster: &Cluster, entries: &Entries, group: &LogGroup) -> Result<(), String> {
     let mut highest = None;
-    for (y, row) in group.rows.iter().enumerate() {
+    for row in &group.rows {
         let id = row.servers[0];
         let own = log(cluster, id);
-        for x in 0..=own.last_index().0 as usize {
-            let index = Index(x as u64 + 1);
-            let is_inside = walls.iter().filter(|wall| wall.0 <= x && wall.1 == y).count() % 2 == 1;
+        for index in (1..=own.last_index().0 + 1).map(Index) {
+            let is_inside = row.saved.iter().any(|(first, last)| (*first..=*last).contains(&index));
             require(is_inside == entries.is_committed(own, index), || {
-                format!("the outline {path} is wrong at entry {index} of {id}")
+                format!("the band is wrong at entry {index} of {id}")
             })?;
         }
         highest = highest.max((1..=own.last_index().0).map(Index).rfind(|it| entries.is_committed(own, *it)));
     }
     require(group.saved_to == highest.unwrap_or_default(), || format!("not saved up to {}", group.saved_to))
-}
-
-/// Returns the index before each vertical side of a path, once for each row that the side passes.
-fn list_vertical_sides(path: &str) -> Vec<(usize, usize)> {
-    let mut sides = Vec::new();
-    for piece in path.split_terminator('Z') {
-        let numbers: Vec<usize> = piece.split(['M', 'L', ' ']).filter_map(|it| it.parse().ok()).collect();
-        for (from, to) in numbers.chunks(2).zip(numbers.chunks(2).cycle().skip(1)) {
-            sides.extend((from[1].min(to[1])..from[1].max(to[1])).map(|y| (from[0], y)));
-        }
-    }
-    sides
 }
 
 /// Returns whether a count says "saved" only of a committed entry, and concludes nothing from a rule that is off.
@@ -193,7 +178,7 @@ fn check_verdict(checked: &CheckedCluster, entries: &Entries) -> Result<(), Stri
     let cluster = &checked.cluster;
     let is_broken = !checked.witness.violations().is_empty();
     let data = Data::of(cluster, is_broken, &Sight::default());
-    let hosts = data.groups.iter().flatten().flat_map(|id| &cluster.machines[id].host);
+    let hosts = data.members.iter().flat_map(|id| &cluster.machines[id].host);
     let values =
         |store: &Store| Vec::from_iter(store.records().map(|(key, it)| (key.to_vec(), it.value.clone())));
     let stores: Vec<_> = hosts.map(|host| values(&host.store)).collect();

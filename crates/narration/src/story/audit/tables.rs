@@ -9,7 +9,7 @@ use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Store};
 use crate::story::Narration;
 use crate::story::data::{Agreement, Data, DataLine, Sight};
-use crate::story::log::{LogGroup, LogLine, LogTable, Purpose, Room};
+use crate::story::log::{LogLine, LogTable, Purpose, Room};
 use crate::story::sides::sides;
 use crate::words::language::phrase;
 
@@ -22,19 +22,20 @@ pub(super) const ROOM: Room = Room {
     is_quiz: false,
     has_paper_words: false,
     has_terms: false,
+    has_discs: false,
+    has_numbers: false,
+    has_knowledge: false,
+    omits_commands: false,
 };
 /// The characters that keep a right-to-left value from reordering the text around it.
 const DIRECTION_MARKS: [char; 2] = ['\u{2068}', '\u{2069}'];
 const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
-/// Checks the receipts and the word "old leader". `picture.rs` checks the entries.
+/// Checks the word "old leader". `picture.rs` checks the entries.
 pub(super) fn check_log(Moment { facts, events, .. }: &Moment) -> Result<(), String> {
     // Alternate between the paper's words and everyday words from one event to the next.
     let table = LogTable::of(facts.cluster, Room { has_paper_words: events.len().is_multiple_of(2), ..ROOM });
-    table.groups.iter().try_for_each(|group| {
-        check_receipts(group)?;
-        group.rows.iter().try_for_each(|row| check_role(facts, row))
-    })
+    table.rows().try_for_each(|row| check_role(facts, row))
 }
 
 /// Checks that every committed entry is still in some log, unless the headline, the line
@@ -56,16 +57,6 @@ pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration)
     })
 }
 
-fn check_receipts(group: &LogGroup) -> Result<(), String> {
-    let ticks: usize = group.rows.iter().filter(|row| row.has_receipt).map(|row| row.servers.len()).sum();
-    let numbers: Vec<usize> = group.waiting.split(' ').filter_map(|word| word.parse().ok()).collect();
-    let is_true = match numbers[..] {
-        [has, needs] if !says(&group.waiting, &["tally.more"], &[]) => has < needs && ticks <= has,
-        _ => ticks == 0 || !group.waiting.is_empty(),
-    };
-    require(is_true, || format!("wrong receipts: {group:?}"))
-}
-
 fn check_role(facts: &Facts, row: &LogLine) -> Result<(), String> {
     let id = row.servers[0];
     let elected_in = |id: ServerId| facts.record.elected_in.get(&id);
@@ -77,15 +68,14 @@ fn check_role(facts: &Facts, row: &LogLine) -> Result<(), String> {
         }
         _ => true,
     };
-    let has_right_crown = row.is_old_leader == (row.role == phrase!("label.old_leader").text());
-    require(is_true && has_right_crown, || format!("{id} is not the {}", row.role))
+    require(is_true, || format!("{id} is not the {}", row.role))
 }
 
-/// Checks the dots, the values and the verdict.
+/// Checks the holders, the values and the verdict.
 pub(super) fn check_data(Moment { facts, .. }: &Moment) -> Result<(), String> {
     let data = Data::of(facts.cluster, false, &Sight { lines: 99, ..Sight::default() });
     let store = |id: &ServerId| facts.cluster.machines[id].host.as_ref().map(|host| (*id, &host.store));
-    let stores: BTreeMap<ServerId, &Store> = data.groups.concat().iter().filter_map(store).collect();
+    let stores: BTreeMap<ServerId, &Store> = data.members.iter().filter_map(store).collect();
     let held = stores.iter().flat_map(|(id, store)| store.records().map(|(key, _)| (key, *id)));
     let lines = data.lines.iter().filter(|line| line.value.is_some());
     let dots = lines.clone().flat_map(|line| line.holders.iter().map(|id| (&line.key[..], *id)));

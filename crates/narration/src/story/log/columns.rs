@@ -5,13 +5,14 @@
 //!    other commands.
 //! 3. The oldest entries share a column of fixed width, the *past*. The recent entries keep their boxes.
 //!
-//! In the third stage, a column's width depends only on its age, so a write just moves the entries by one place.
-//! There are two exceptions. An entry at which two logs begin to differ keeps a box of its own, and the visitor can look
-//! into the past.
+//! The widths depend only on the entries, and not on how far they have come or on what a caption names. So an entry stays in
+//! its place from its first copy until the next write. In the third stage, a column's width depends only on its age, so a
+//! write just moves the entries by one place. There are two exceptions. An entry at which two logs begin to differ keeps a
+//! box of its own, and the visitor can look into the past.
 
 use super::past::Band;
 use super::{Builder, Margins, Purpose, log, name_repeat};
-use crate::facts::{is_old_leader, lost_entries};
+use crate::facts::lost_entries;
 use crate::raft::Index;
 use crate::words::count_letters;
 
@@ -28,8 +29,10 @@ const MIN_RECENT_BOXES: usize = 3;
 const SNAPSHOT_LETTERS: usize = 16;
 /// The number of entries that all get a box in front of an audience, even if the roles must go.
 const MAX_SHORT_LOG: u64 = 12;
+/// The width that such entries leave after the longest log if they need the room of the notes, in characters.
+const TIGHT_NOTE_LETTERS: usize = 2;
 /// The table's widths from which a long log has roles, nextIndex, and matchIndex beside it, in characters.
-const MIN_LETTERS_FOR_ROLES: usize = 36;
+const MIN_LETTERS_FOR_ROLES: usize = 56;
 const MIN_LETTERS_FOR_NUMBERS: [usize; 2] = [46, 70];
 
 /// One index, or a past of several.
@@ -97,14 +100,7 @@ impl Builder<'_> {
     /// Returns the columns that fit, oldest first. Together they hold every index.
     pub(super) fn lay_out(&self) -> Layout {
         // An explanation may be about matchIndex, so the roles go before that column does.
-        let mut choices = vec![self.margins(true, 2)];
-        if self.room.purpose == Purpose::Play || self.needs_roles() {
-            choices.push(self.margins(true, 1));
-        }
-        if !self.needs_roles() {
-            choices.push(self.margins(false, 2));
-        }
-        for margins in choices {
+        for margins in [self.margins(true, 2), self.margins(false, 2)] {
             let letters = self.letters_beside(margins);
             let Some(mut columns) = self.list_boxes(self.box_letters(), letters) else { continue };
             if self.spell_out(&mut columns, letters) {
@@ -117,11 +113,6 @@ impl Builder<'_> {
 
     fn letters_beside(&self, margins: Margins) -> usize {
         self.room.letters.saturating_sub(margins.letters())
-    }
-
-    /// Returns whether there is an old leader. Only the roles say which of two leaders that is.
-    fn needs_roles(&self) -> bool {
-        !self.room.shows_terms() && self.servers.iter().any(|id| is_old_leader(self.cluster, *id))
     }
 
     /// Returns the width of a box that has room for the highest term.
@@ -193,12 +184,17 @@ impl Builder<'_> {
             return None;
         }
         let usual = self.box_letters();
+        let tight = |numbers| {
+            let margins = self.margins(false, numbers);
+            Margins { note_letters: margins.note_letters.min(TIGHT_NOTE_LETTERS), ..margins }
+        };
         let choices = [
             (self.margins(true, 2), usual),
             (self.margins(false, 2), usual),
-            (self.margins(false, 1), usual),
-            (self.margins(false, 0), usual),
-            (self.margins(false, 0), MIN_BOX_LETTERS),
+            (tight(2), usual),
+            (tight(1), usual),
+            (tight(0), usual),
+            (tight(0), MIN_BOX_LETTERS),
         ];
         choices.into_iter().find_map(|(margins, box_letters)| {
             let columns = self.list_boxes(box_letters, self.letters_beside(margins))?;

@@ -45,7 +45,7 @@ pub(super) fn name_command(payload: &Payload) -> Option<String> {
 }
 
 /// Returns a client's command; `None` for any other entry.
-pub(crate) fn command(payload: &Payload) -> Option<Command> {
+pub fn command(payload: &Payload) -> Option<Command> {
     let Payload::Command(bytes) = payload else { return None };
     Some(store::decode_command(bytes).ok()?.0.command)
 }
@@ -134,7 +134,7 @@ pub fn name_members(Configuration { voters, outgoing, learners }: &Configuration
 }
 
 /// Names servers in few characters: `S1–3,5`.
-pub(in crate::story) fn name_servers(servers: &BTreeSet<ServerId>) -> String {
+pub(crate) fn name_servers(servers: &BTreeSet<ServerId>) -> String {
     let ids: Vec<u16> = servers.iter().map(|id| id.0).collect();
     let ranges = ids.chunk_by(|one, next| one + 1 == *next).map(|range| match range {
         [first, _, .., last] => format!("{first}–{last}"),

@@ -11,7 +11,7 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use super::{Builder, Face, Label, LogGroup, LogTable, Purpose, Shade, labels, log, name_repeat, past};
+use super::{Builder, Face, Label, LogGroup, LogTable, Purpose, labels, log, name_repeat, past};
 use crate::facts::lost_entries;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Term};
@@ -37,8 +37,7 @@ pub struct EntryLine {
     pub index: Index,
     pub term: Term,
     pub face: Face,
-    /// The strongest shade that the entry has in any log.
-    pub shade: Shade,
+    pub is_saved: bool,
     /// Its command, or what it is instead; empty for a placeholder.
     pub words: String,
     /// `None` unless the entry is a client's command.
@@ -106,11 +105,12 @@ impl LogTable {
     pub fn list_entries(&self, rows: usize, letters: usize, chosen: Option<(ServerId, Index)>) -> Listing {
         /// From this number of rows on, one is spared for saying what is left out.
         const MIN_ROWS_FOR_OMISSION: usize = 6;
-        let has_omission_row =
-            rows >= MIN_ROWS_FOR_OMISSION && self.count_omitted(&self.choose(rows, letters, chosen)) > 0;
+        let has_omission_row = !self.omits_commands
+            && rows >= MIN_ROWS_FOR_OMISSION
+            && self.count_omitted(&self.choose(rows, letters, chosen)) > 0;
         let lines = self.choose(rows - usize::from(has_omission_row), letters, chosen);
         let omission = match self.count_omitted(&lines) {
-            n if n == 0 || lines.is_empty() => String::new(),
+            n if n == 0 || lines.is_empty() || self.omits_commands => String::new(),
             n if has_omission_row => phrase!("log.lines.omitted", n = n).to_string(),
             n if !lines[0].0.remark.is_empty() && letters < MIN_LETTERS_FOR_BOTH => format!("+{n}"),
             n => phrase!("log.lines.omitted.short", n = n).to_string(),
@@ -170,6 +170,11 @@ impl LogTable {
         lines
     }
 
+    /// Returns whether the list has an entry whose words are in no box.
+    pub fn has_lines(&self) -> bool {
+        self.lines.iter().any(|line| !line.words.is_empty() && !self.is_spelled_out(line.index))
+    }
+
     /// Returns whether the boxes at an index have their commands.
     fn is_spelled_out(&self, index: Index) -> bool {
         self.columns.iter().any(|column| column.index == index && column.has_label)
@@ -222,7 +227,7 @@ impl Builder<'_> {
             conflicts.push((row.servers[0], first));
         }
         // A text about a short log with a repeated request is about those two entries.
-        if self.room.purpose == Purpose::Explanation && self.end.0 <= MAX_LISTED_INDEXES as u64 {
+        if self.room.purpose != Purpose::Play && self.end.0 <= MAX_LISTED_INDEXES as u64 {
             indexes.extend(self.repeats.iter().rev().flat_map(|repeat| [repeat.index, repeat.original]));
         }
         indexes.extend((1..=self.end.0).rev().take(MAX_LISTED_INDEXES).map(Index));
@@ -231,6 +236,11 @@ impl Builder<'_> {
             if lines.iter().all(|line| line.index != index) {
                 lines.extend(self.describe_index(index, &conflicts));
             }
+        }
+        if self.room.omits_commands {
+            lines.retain(|line| {
+                !line.remark.is_empty() || line.changes_members || self.room.focus == Some(line.index)
+            });
         }
         lines
     }
@@ -257,11 +267,7 @@ impl Builder<'_> {
             for (id, machine) in self.servers.iter().zip(self.machines()) {
                 if log(machine).get(index).is_some_and(|it| variant.is(it)) {
                     line.holders.push(*id);
-                    line.shade = line.shade.max(Shade::of(
-                        index,
-                        self.status(machine, index).0,
-                        self.known_to(machine),
-                    ));
+                    line.is_saved |= self.saved.is_saved_in(log(machine), index);
                 }
             }
             if conflicts.iter().any(|(id, first)| *first <= index && line.holders.contains(id)) {
@@ -292,7 +298,7 @@ fn describe_entry(index: Index, term: Term, payload: &Payload, label: &Label, fa
         index,
         term,
         face: face.clone(),
-        shade: Shade::Dashed,
+        is_saved: false,
         words,
         command: labels::command(payload),
         changes_members,

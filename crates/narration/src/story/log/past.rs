@@ -8,7 +8,7 @@
 
 use super::columns::{count_digits, name_range};
 use super::search::find_lowest;
-use super::{Builder, Column, LogTable, Run, Shade, log, mark_as_term};
+use super::{Builder, Column, LogTable, Run, log, mark_as_term};
 use crate::facts::Status;
 use crate::raft::log::Log;
 use crate::raft::{Index, Term};
@@ -21,7 +21,7 @@ use crate::words::language::phrase;
 /// for a bolder type than that of spans.
 const LETTER_WIDTH: usize = 63;
 /// The space between two columns, and the space that a text needs around it.
-pub(super) const GAP: usize = 50;
+pub const GAP: usize = 60;
 const TEXT_PADDING: usize = 30;
 /// The width of the band of all earlier terms, at least, in characters.
 const MIN_MERGED_LETTERS: usize = 6;
@@ -47,7 +47,6 @@ pub struct Span {
     pub right: usize,
     pub fill: Fill,
     pub status: Status,
-    pub shade: Shade,
     pub is_applied: bool,
     /// The words on it; empty if none fit.
     pub text: String,
@@ -140,28 +139,16 @@ impl Builder<'_> {
     pub(super) fn list_spans(&self, machine: &Machine, runs: &[Run], columns: &[Column]) -> Vec<Span> {
         let own = log(machine);
         let place = |run: Run| {
-            let Run { first, last, status, shade, is_applied } = run;
+            let Run { first, last, status, is_applied } = run;
             let left = locate(columns, first.previous());
             let gap = if columns.iter().any(|column| column.index == last) { GAP } else { 0 };
             let right = locate(columns, last).saturating_sub(gap).max(left);
-            Span {
-                first,
-                last,
-                left,
-                right,
-                fill: Fill::Snapshot,
-                status,
-                shade,
-                is_applied,
-                text: String::new(),
-            }
+            Span { first, last, left, right, fill: Fill::Snapshot, status, is_applied, text: String::new() }
         };
         let mut spans = Vec::new();
         if own.prefix.index.0 > 0 {
             let status = if self.is_snapshot_saved(own) { Status::Committed } else { Status::Stored };
-            let shade = Shade::of(own.prefix.index, status, None);
-            let span =
-                place(Run { first: Index(1), last: own.prefix.index, status, shade, is_applied: false });
+            let span = place(Run { first: Index(1), last: own.prefix.index, status, is_applied: false });
             spans.push(Span { text: choose_fitting(name_snapshot(machine), span.right - span.left), ..span });
         }
         for band in columns.iter().flat_map(|column| &column.bands) {
@@ -252,6 +239,5 @@ pub(super) fn describe_end(own: &Log, columns: &[Column]) -> String {
         phrase!("log.ends", index = index, term = term).to_string(),
         phrase!("log.ends.short", index = index, term = short_term).to_string(),
     ];
-    // A receipt before the words moves them into the table's margin for receipts.
     choose_fitting(versions, locate(columns, Index(u64::MAX)) - locate(columns, index))
 }

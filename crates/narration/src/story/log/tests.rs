@@ -53,9 +53,9 @@ fn list_texts(row: &LogLine) -> Vec<&str> {
 #[test]
 fn a_growing_log_shows_its_commands_then_boxes_and_then_a_past() {
     let after = |writes| name_columns(&lay_out(&write(writes, "SET x 1"), room(LAPTOP, false)));
-    assert_eq!(after(4), "1* 2* 3* 4* 5*");
-    assert_eq!(after(7), "1 2 3 4 5 6* 7* 8*");
-    assert_eq!(after(20), "1–13 14 15 16 17 18 19 20 21");
+    assert_eq!(after(4), "1 2* 3* 4* 5*");
+    assert_eq!(after(7), "1 2 3 4 5 6 7* 8*");
+    assert_eq!(after(20), "1–14 15 16 17 18 19 20 21");
 }
 
 #[test]
@@ -108,19 +108,38 @@ fn a_lost_entry_and_a_change_of_members_say_so() {
 }
 
 #[test]
-fn in_the_papers_words_only_a_server_that_knows_of_a_commit_has_it_solid() {
-    use Shade::{Pale, Solid};
+fn an_entry_is_saved_in_both_wordings_whatever_its_server_knows() {
     let script = write(30, "SET x 1") + "kill S3\n";
-    let shades = |script: &str, has_paper_words| {
-        let table = lay_out(script, room(LAPTOP, has_paper_words));
-        assert!(table.rows().all(|row| row.is_saved(Index(31))), "the outline stays");
-        let of_row =
-            |row: &LogLine| (row.spans[0].shade, Shade::of(Index(31), Status::Committed, row.known_to));
-        Vec::from_iter(table.rows().map(of_row))
-    };
-    assert_eq!(shades(&script, false), [(Solid, Solid); 3]);
-    assert_eq!(shades(&script, true), [(Solid, Solid), (Solid, Pale), (Pale, Pale)]);
-    assert_eq!(shades(&(script + "start S3"), true)[2], (Pale, Pale));
+    for has_paper_words in [false, true] {
+        let table = lay_out(&script, Room { has_knowledge: true, ..room(LAPTOP, has_paper_words) });
+        assert!(table.rows().all(|row| row.saved == [(Index(1), Index(31))]));
+        assert_eq!(
+            Vec::from_iter(table.rows().map(|row| row.pointers.commit)),
+            [Some(Index(31)), Some(Index(30)), None]
+        );
+    }
+}
+
+#[test]
+fn an_entry_stays_in_its_column_until_the_next_write() {
+    for writes in [1, 4, 7, 20] {
+        let appended = write(writes, "SET x 1") + "SET y 2\ndeliver c1 -> S1\n";
+        let later =
+            ["", "deliver S1 -> S2", "settle", "settle\nbeat S1\nsettle", "kill S1", "partition S1 | S2 S3"];
+        let tables = later.map(|later| lay_out(&format!("{appended}{later}"), room(LAPTOP, true)));
+        assert!(
+            tables.iter().all(|it| (&it.columns, it.margins) == (&tables[0].columns, tables[0].margins)),
+            "{writes}"
+        );
+    }
+}
+
+#[test]
+fn the_list_leaves_to_commands_what_that_shows() {
+    let script = write(20, "SET x 1") + "remove S3\nsettle";
+    let table = lay_out(&script, Room { omits_commands: true, ..room(LAPTOP, false) });
+    let Listing { lines, omission, .. } = table.list_entries(8, LAPTOP, None);
+    assert_eq!((Vec::from_iter(lines.iter().map(|line| line.index.0)), &*omission), (vec![22], ""));
 }
 
 #[test]
@@ -167,7 +186,7 @@ fn every_index_has_one_place_in_any_room() {
 fn the_past_names_its_latest_terms_and_merges_the_others() {
     let lines = add_terms(21, 2);
     let table = lay_out(&format!("{lines}beat S2\nsettle"), room(PHONE, true));
-    assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–19", "20", "21"]);
+    assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–18", "19", "20", "21"]);
     let table = lay_out(&format!("{lines}beat S2\nsettle"), room(LAPTOP, false));
     assert_eq!(list_texts(&table.groups[0].rows[0]), ["terms 1–19", "t20"]);
 }
@@ -180,7 +199,7 @@ fn a_log_that_ends_in_the_past_says_where_and_a_snapshot_what_it_covers() {
     let rows = &table.groups[0].rows;
     assert_eq!(Vec::from_iter(rows.iter().map(|row| &*row.end_note)), ["", "", "ends at entry 4, term 2"]);
     assert_eq!(list_texts(&rows[0]), ["snapshot 1–24"]);
-    assert_eq!((table.groups[0].saved_to, table.groups[0].find_stem()), (Index(27), 2));
+    assert_eq!(table.groups[0].saved_to, Index(27));
 }
 
 #[test]
@@ -223,7 +242,7 @@ fn the_boxes_stay_in_place_while_the_focus_moves_among_them() {
     let around =
         |index| name_columns(&lay_out(&lines, Room { focus: Some(Index(index)), ..room(LAPTOP, false) }));
     assert_eq!([around(8), around(14)], ["1–7 8 9 10 11 12 13 14 15–41"; 2]);
-    assert_eq!(around(38), "1–33 34 35 36 37 38 39 40 41");
+    assert_eq!(around(38), "1–34 35 36 37 38 39 40 41");
 }
 
 #[test]
@@ -238,7 +257,7 @@ fn more_room_shows_more_entries() {
 
 #[test]
 fn a_projector_gives_each_of_twelve_entries_a_box_and_shows_next_index() {
-    let room = Room { purpose: Purpose::Explanation, ..room(PROJECTOR, true) };
+    let room = Room { purpose: Purpose::Explanation, has_numbers: true, ..room(PROJECTOR, true) };
     let table = lay_out(&add_terms(1, 10), room);
     assert_eq!((table.columns.len(), table.margins.numbers), (12, 1));
     assert_eq!(lay_out(&add_terms(11, 0), room).columns.len(), 12, "terms of two digits");

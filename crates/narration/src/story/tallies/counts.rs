@@ -7,6 +7,7 @@ use crate::facts::{Majority, Turnout, counts_receipts_for, is_in_vain, is_overru
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::quorum::majority;
+use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, Micros, ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -198,7 +199,15 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
         let mut counted = count.rows.iter().flat_map(|row| &row.got);
         count.is_reached && counted.any(|id| cluster.machines.get(id).is_some_and(|it| it.disk.wiped))
     };
-    cluster.machines.values().filter_map(count).filter(|count| !is_outdated(count)).collect()
+    let is_off = |rule| cluster.rules.broken().any(|broken| broken == rule);
+    // With the rule off, "needs 2" would be false.
+    let needs_no_majority = |count: &Count| match count.subject {
+        Subject::Votes | Subject::PreVotes => is_off(Rule::MajorityElects),
+        Subject::Receipts { .. } => is_off(Rule::MajorityCommits),
+        Subject::Confirmations | Subject::OlderEntries => false,
+    };
+    let is_true = |count: &Count| !is_outdated(count) && (count.is_reached || !needs_no_majority(count));
+    cluster.machines.values().filter_map(count).filter(is_true).collect()
 }
 
 /// Returns whether a client waits for a read. A leader keeps a read even after its client has given up.

@@ -183,3 +183,23 @@ fn an_entry_of_an_earlier_term_waits_for_a_newer_one_only_once_a_majority_has_it
     );
     assert_eq!(tally(3, &lines).1, [""; 0]);
 }
+
+#[test]
+fn no_count_asks_for_a_majority_that_a_broken_rule_doesnt_need() {
+    let count = |rule: &str, request: &[&str]| {
+        let lines = ["set timers=off fsync=0ms", "timeout S1", "settle", "set fsync=5ms", rule];
+        let player = crate::fixture::play_lines(3, lines.iter().chain(request).copied());
+        Tallies::of(&player.checked().cluster, player.events())
+            .counts
+            .iter()
+            .filter(|it| !it.is_reached)
+            .count()
+    };
+    let write = ["SET x 1 @S1", "deliver c1 -> S1"];
+    assert_eq!([count("break majority-elects", &write), count("break majority-commits", &write)], [1, 0]);
+    let election = ["timeout S2"];
+    assert_eq!(
+        [count("break majority-elects", &election), count("break majority-commits", &election)],
+        [0, 1]
+    );
+}

@@ -10,13 +10,15 @@ use crate::lesson::means::parse_lines;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, Explanation, SolutionState};
 use crate::model::page::RunPage;
-use crate::model::screen::Screen;
 use crate::model::segment::is_note;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
 use crate::script::line::Claim;
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, phrase};
+
+/// The length of the longest remark that goes into the footer, with the HTML of a link.
+const MAX_REMARK_BYTES: usize = 140;
 
 /// Returns the title of the open challenge or step; empty while it loads.
 pub fn title(lesson: &LessonState) -> &str {
@@ -84,18 +86,17 @@ pub fn write_reasons(lesson: &LessonState) -> String {
     reasons.flat_map(|why| ["<p>✓ ", why, "</p>"]).collect()
 }
 
-/// Returns the classes from which `styles/grid.css` takes the height of the slide's text.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn frame_classes(lesson: &LessonState, screen: &Screen) -> &'static str {
-    if shows_prose(lesson) || shows_summary(lesson) || screen.aside.is_some() || lesson.error.is_some() {
-        "is-slide with-prose"
-    } else if lesson.at.away || lesson.step().is_some_and(|step| matches!(step.part, Part::Read)) {
-        "is-slide"
-    } else if has_actions(lesson) {
-        "is-slide with-goal"
-    } else {
-        "is-slide with-exercise"
-    }
+/// Returns the HTML of a reached goal's conclusion, and of a short remark in brackets that ends it, for the footer. `None`
+/// if the slide shows no conclusion.
+pub fn split_conclusion(lesson: &LessonState) -> Option<(&str, Option<&str>)> {
+    let is_shown = matches!(lesson.at.reached, Some(Ok(_))) && !lesson.at.away && !shows_summary(lesson);
+    let html = lesson.task().filter(|_| is_shown)?.then.as_deref()?;
+    let split = |(open, close): (char, char)| {
+        let (sentences, remark) = html.strip_suffix(close)?.rsplit_once(open)?;
+        let is_own_sentence = sentences.trim_end().ends_with(['.', '。']);
+        (is_own_sentence && remark.len() <= MAX_REMARK_BYTES).then_some((sentences.trim_end(), Some(remark)))
+    };
+    [('(', ')'), ('（', '）')].into_iter().find_map(split).or(Some((html, None)))
 }
 
 /// Returns whether the slide has the action buttons: for a task without a slider, and during a "what if".

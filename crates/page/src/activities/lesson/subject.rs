@@ -46,7 +46,8 @@ fn of_story(page: &RunPage, story: Story) -> Subject {
     let stop = notes::count_passed(&page.run.player, &page.run.guide).max(1);
     let named = script.lines().filter_map(read_subject).filter(|(first, _)| *first <= stop);
     let is_ours = matches!(story, Story::Scenario(_) | Story::Situation(_));
-    let names = match named.max_by_key(|(first, _)| *first) {
+    let named = named.max_by_key(|(first, _)| *first);
+    let names = match named {
         Some((_, names)) => names,
         None if page.run.player.recording().setup.given.iter().any(|given| !given.log.is_empty()) => "logs",
         None if is_ours => "ring",
@@ -54,6 +55,8 @@ fn of_story(page: &RunPage, story: Story) -> Subject {
     };
     let has = |name: &str| names.split([' ', ',']).any(|it| it.eq_ignore_ascii_case(name));
     Subject {
+        is_named: named.is_some() && ["ring", "logs", "data"].into_iter().any(has),
+        has_ring: named.is_some() && has("ring"),
         has_logs: has("logs"),
         has_data: has("data") || is_ours && !page.is_prepared(),
         has_terms: has("terms"),
@@ -98,12 +101,13 @@ pub(super) fn of_step(lesson: &LessonState) -> Subject {
     let has_data = named == Some(NamedSubject::Data)
         || named != Some(NamedSubject::Ring) && lines.iter().any(reads_data)
         || lesson.is_lesson_for_beginners();
-    Subject { has_logs, has_data, ..Subject::default() }
+    let has_ring = named == Some(NamedSubject::Ring);
+    Subject { is_named: named.is_some(), has_ring, has_logs, has_data, ..Subject::default() }
 }
 
-/// Returns whether *Data* has nothing to show.
+/// Returns whether *Data* has nothing to show. During a question, it shows only what a server has applied.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn is_data_empty(cluster: &Cluster) -> bool {
+pub fn is_data_empty(cluster: &Cluster, is_quiz: bool) -> bool {
     if cluster
         .machines
         .values()
@@ -112,7 +116,7 @@ pub fn is_data_empty(cluster: &Cluster) -> bool {
     {
         return false;
     }
-    let data = Data::of(cluster, false, &Sight { lines: 1, ..Sight::default() });
+    let data = Data::of(cluster, false, &Sight { lines: 1, is_quiz, ..Sight::default() });
     data.key_count == 0 && data.agreement != Agreement::Disagree
 }
 
@@ -177,11 +181,16 @@ fn reads_data(line: &Line) -> bool {
 
 /// Returns whether a line adds entries to the logs, or checks them.
 fn involves_logs(line: &Line) -> bool {
-    match line {
-        Line::Act(Statement::Ask { operation, .. }) => !operation.command.reads_only(),
-        Line::Act(Statement::Add { .. } | Statement::Remove { .. } | Statement::Reconfigure { .. }) => true,
-        other => checks_logs(other),
-    }
+    matches!(line, Line::Act(statement) if adds_entries(statement)) || checks_logs(line)
+}
+
+/// Returns whether a statement asks the leader for a new entry.
+pub(crate) fn adds_entries(statement: &Statement) -> bool {
+    matches!(statement, Statement::Ask { operation, .. } if !operation.command.reads_only())
+        || matches!(
+            statement,
+            Statement::Add { .. } | Statement::Remove { .. } | Statement::Reconfigure { .. }
+        )
 }
 
 /// Returns whether a step's answers or goals are about the logs. A step without either is judged by its last `expect`.

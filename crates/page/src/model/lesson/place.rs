@@ -66,6 +66,10 @@ pub struct StepState {
 /// What a step or a story is about. The default is the ring.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Subject {
+    /// Whether the author has named the subject, so that a slide derives none.
+    pub is_named: bool,
+    /// Whether the author has named the ring.
+    pub has_ring: bool,
     /// Whether the logs get more room than the ring.
     pub has_logs: bool,
     pub has_data: bool,

@@ -135,3 +135,29 @@ fn a_selected_heartbeat_is_shown_when_it_arrives() {
     assert!(matches!(&shown(&model).cause, Cause::Message(packet) if packet.id == flight.id));
     assert!(shown(&model).event.is_some());
 }
+
+#[test]
+fn guess_first_stops_a_playing_run_before_each_decision() {
+    let mut model = open_after(&["timeout S1", "run 200ms"]);
+    update(&mut model, PageAction::Present);
+    update(&mut model, TimeAction::PlayOrPause);
+    send(&mut model, InsideAction::SwitchGuessing);
+    assert!(!model.run().playback.playing);
+    update(&mut model, Command::Button(crate::story::Action::Write));
+    let entries = |model: &Model| model.run().frame.cluster.machines[&ServerId(3)].log().last_index().0;
+    let play = |model: &mut Model| (0..200).for_each(|_| _ = update(model, Msg::Frame(100_000.0)));
+    play(&mut model);
+    assert_eq!(
+        (model.run().playback.playing, model.run().inside.uncovered, entries(&model)),
+        (false, Some(0), 1)
+    );
+    assert!(crate::activities::slide::shows_close_up(&model.run_page()));
+
+    // Play lets the guessed decision happen, and stops before S3 hears that the entry is committed.
+    update(&mut model, TimeAction::PlayOrPause);
+    play(&mut model);
+    assert_eq!(
+        (model.run().playback.playing, model.run().inside.uncovered, entries(&model)),
+        (false, Some(0), 2)
+    );
+}

@@ -142,7 +142,7 @@ fn a_new_server_joins_the_side_of_the_leader_that_gets_the_request() {
     let before = statements(&model);
     update(&mut model, Command::AddServer);
     assert_eq!(statements(&model)[before.len()..], ["add S6", "partition S3 S4 S5 S6 | S1 S2"]);
-    assert_eq!(replies(&model)[0], "add S6 → Joins on S3's side of the wall.");
+    assert_eq!(replies(&model)[0], "add S6 → Joins on S3's side of the split.");
     let line = guide::advise(&model.run_page()).unwrap().1.unwrap().line().unwrap().to_string();
     assert!(line.ends_with("S6 joins on S3's side."), "{line}");
     update(&mut model, BranchAction::Undo);

@@ -1,343 +1,283 @@
-//! Draws the logs for export, with the marks that they have on the page.
+//! Draws the logs for export. The table, its lines and its notes are laid out as on the page.
 
-pub mod legend;
-
-use std::fmt::Write;
-
-use crate::diagram::svg::{Paint, Ruler};
+use crate::activities::log_notes;
+use crate::base::emphasis::Emphasis;
+use crate::diagram::Area;
+use crate::diagram::svg::{EntryBox, Paint, Ruler, frame_row};
+use crate::facts::Status;
+use crate::model::page::RunPage;
 use crate::raft::{Index, Term};
-use crate::sim::cluster::Cluster;
 use crate::story::log::{
-    Face, Label, Listing, LogCell, LogGroup, LogLine, LogTable, LostCell, NUMBER_LETTERS, Purpose, Room,
-    Shade,
+    Column, DISC_LETTERS, Face, GAP, Label, Listing, LogCell, LogLine, LogTable, NUMBER_LETTERS, Pointers,
+    Purpose, Room, name_term,
 };
+use crate::story::pointing::{Detail, Pointing};
 use crate::tools::picture::palette::{self, Palette};
+use crate::tools::picture::slide::text_width;
 use crate::tools::picture::{Drawing, escape_xml};
-use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The greatest width of the table, in characters.
 pub(super) const MAX_LETTERS: usize = 120;
-/// The size of the type, which is that of the presenter view at 1280 × 720.
+/// The size of the type, which is the smallest of the presenter view at 1280 × 720.
 pub(super) const FONT_SIZE: f64 = 18.0;
-const LETTER_WIDTH: f64 = 11.0;
-const HEIGHT: f64 = 34.0;
-const GAP: f64 = 10.0;
-const ROW_HEIGHT: f64 = 40.0;
-/// The height of the outline's label, and the width of one of its characters.
-const LABEL_HEIGHT: f64 = 22.0;
-const LABEL_LETTER_WIDTH: f64 = 9.6;
-const MARGIN: f64 = 16.0;
-/// The height of the line of the indexes, and of a line that spells out an entry.
-const LINE_HEIGHT: f64 = 26.0;
-/// The number of lines under the table.
+const FONT: i32 = FONT_SIZE as i32;
+const LETTER_WIDTH: usize = 11;
+/// The height of an entry, and the space above and under it.
+const HEIGHT: i32 = 38;
+const PADDING: i32 = 4;
+/// The height of the indexes, of a split, and of a line of words.
+const LINE_HEIGHT: i32 = 28;
+const MARGIN: i32 = 16;
+/// The number of lines that spell out entries under the table.
 const MAX_LINES: usize = 8;
-/// The width of each of the columns "next" and "match".
-const NUMBER_WIDTH: f64 = 60.0;
 
-/// Where a cell is: its upper left corner and its width.
-#[derive(Clone, Copy)]
-struct Place {
-    x: f64,
-    y: f64,
-    width: f64,
-}
-
-/// Draws the logs of all servers with a legend.
-pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_words: bool) -> Drawing {
-    draw_within(MAX_LETTERS, cluster, palette, has_paper_words)
-}
-
-/// Draws the logs, shortened to a width in characters.
-pub(super) fn draw_within(
-    letters: usize,
-    cluster: &Cluster,
-    palette: &Palette,
-    has_paper_words: bool,
-) -> Drawing {
-    let purpose = Purpose::Explanation;
-    let table = LogTable::of(
-        cluster,
-        Room { letters, rows: usize::MAX, has_paper_words, purpose, ..Room::default() },
-    );
-    let mut right = x_after(&table, table.end()) - GAP;
-    let mut marks = String::new();
-    let mut y = 0.0;
-    let headings = y + 16.0;
-    marks += &text(MARGIN, headings, FONT_SIZE, "start", palette.ink_2, phrase!("log.index").text());
-    marks += &frame_spans(y, 20.0, &make_ruler(&table).draw_band_headings(palette.ink_2));
-    for (column, Place { x, width, .. }) in table.columns.iter().zip(places(&table, 0.0)) {
-        marks += &text(x + width / 2.0, headings, FONT_SIZE, "middle", palette.ink_2, &table.heading(column));
-    }
-    y += LINE_HEIGHT;
-    right += 3.0 * LETTER_WIDTH;
-    let numbers = [right + NUMBER_WIDTH, right + 2.0 * NUMBER_WIDTH];
-    if table.rows().any(|row| row.pointers.next.is_some()) {
-        for (x, heading) in numbers.into_iter().zip(["next", "match"]) {
-            marks += &text(x, headings, FONT_SIZE, "end", palette.ink_2, heading);
-            right = x;
-        }
-    }
+/// Draws the logs of the page's present, shortened to a width in characters. Without a ring beside them, the rows begin with
+/// the servers' discs.
+pub(super) fn draw(page: &RunPage, palette: &Palette, letters: usize, has_ring: bool) -> Drawing {
+    let emphasis = Emphasis::of(page);
+    let room = Room {
+        letters,
+        rows: usize::MAX,
+        purpose: if emphasis.is_slide { Purpose::Slide } else { Purpose::Explanation },
+        is_quiz: page.is_asking(),
+        has_paper_words: page.has_paper_words(),
+        has_discs: !has_ring,
+        ..Room::default()
+    };
+    let table = LogTable::of(&page.run.frame.cluster, room.with_details(&emphasis.pointing));
+    let left = MARGIN + (table.margins.head_letters * LETTER_WIDTH) as i32;
+    let right = MARGIN + (table.letters() * LETTER_WIDTH) as i32;
+    let ruler = Ruler { table: &table, left, hundred_letters: 100 * LETTER_WIDTH, right, font: FONT };
+    let Palette { raised, sunk, ink, ink_3, edge, .. } = *palette;
+    let paint = Paint {
+        surface: raised,
+        ink,
+        grey: ink_3,
+        faint: edge,
+        fold: sunk,
+        alarm: palette.alarm(),
+        ..Paint::print()
+    };
+    let mut sheet = Sheet { ruler, paint, pointing: &emphasis.pointing, marks: String::new(), y: 0, right };
+    sheet.add_headings();
+    let notes = log_notes::of(page, &emphasis);
+    let mut above: &[(Index, Index)] = table.rows().next().map_or(&[][..], |row| &row.saved);
     for (nth, group) in table.groups.iter().enumerate() {
         if nth > 0 {
-            let (ink, middle) = (palette.ink, y + 4.0);
-            let _ = write!(
-                marks,
-                r#"<path d="M{MARGIN} {middle}H{right}" stroke="{ink}" stroke-width="6" stroke-dasharray="20 2"/>"#
-            );
-            y += 16.0;
+            sheet.add_row(LINE_HEIGHT, &ruler.draw_split(above, &sheet.paint));
         }
-        let outline = draw_outline(&table, group, y, palette);
-        marks += &outline;
+        let top = sheet.y;
         for line in &group.rows {
-            draw_row(&mut marks, &table, line, y, palette);
-            for (x, index) in numbers.into_iter().zip([line.pointers.next, line.pointers.matched]) {
-                let baseline = y + HEIGHT / 2.0 + 6.0;
-                marks.extend(
-                    index.map(|it| text(x, baseline, FONT_SIZE, "end", palette.ink, &it.to_string())),
+            sheet.add_log(above, line);
+            above = &line.saved;
+        }
+        let drawn = ruler.draw_notes(group, &notes, sheet.measure_row(), true, &sheet.paint);
+        let saved_to = if group.saved_to.0 > 0 {
+            format!(r#"data-committed-to="{}""#, group.saved_to)
+        } else {
+            String::new()
+        };
+        sheet.marks += &format!(r#"<g transform="translate(0 {top})" {saved_to}>{drawn}</g>"#);
+    }
+    sheet.add_row(LINE_HEIGHT, &ruler.draw_saved_word(&sheet.paint));
+    sheet.add_lost_entries();
+    sheet.add_list(letters);
+    let marks = format!(r#"<g font-size="{FONT}">{}</g>"#, sheet.marks);
+    Drawing { marks, width: f64::from(sheet.right + MARGIN), height: f64::from(sheet.y + PADDING) }
+}
+
+/// A drawing that grows row by row.
+struct Sheet<'a> {
+    ruler: Ruler<'a>,
+    paint: Paint,
+    pointing: &'a Pointing,
+    marks: String,
+    /// The top of the next row, and the right edge of the widest.
+    y: i32,
+    right: i32,
+}
+
+impl Sheet<'_> {
+    fn add_row(&mut self, height: i32, drawn: &str) {
+        self.marks += &frame_row(self.y, height, "", drawn);
+        self.y += height;
+    }
+
+    /// Returns the height of a log's row, which includes the words of its commitIndex.
+    fn measure_row(&self) -> i32 {
+        HEIGHT + 2 * PADDING + if self.ruler.table.has_knowledge { FONT } else { 0 }
+    }
+
+    /// Returns the place of a box in its row.
+    fn locate(&self, column: &Column) -> Area {
+        let left = self.ruler.locate(column.first().previous());
+        let width = self.ruler.locate(column.index) - left - (GAP * LETTER_WIDTH / 100) as i32;
+        Area { left, top: PADDING, width, height: HEIGHT }
+    }
+
+    /// Writes the columns of nextIndex and matchIndex, as far as the table has them.
+    fn write_numbers(&self, y: i32, texts: [String; 2]) -> String {
+        let margins = self.ruler.table.margins;
+        let mut x = self.ruler.right - (margins.count_number_letters() * LETTER_WIDTH) as i32;
+        let mut drawn = String::new();
+        for (letters, words) in NUMBER_LETTERS[..margins.numbers].iter().zip(texts) {
+            x += (letters * LETTER_WIDTH) as i32;
+            drawn += &write(x, y, "end", self.paint.ink, &words);
+        }
+        drawn
+    }
+
+    fn add_headings(&mut self) {
+        let Ruler { table, left, .. } = self.ruler;
+        let grey = self.paint.grey;
+        let y = LINE_HEIGHT / 2;
+        let mut drawn = write(left - PADDING, y, "end", grey, phrase!("log.index").text());
+        for column in &table.columns {
+            let area = self.locate(column);
+            drawn += &write(area.left + area.width / 2, y, "middle", grey, &table.heading(column));
+        }
+        drawn += &self.ruler.draw_band_headings(grey);
+        drawn += &self.write_numbers(y, ["next", "match"].map(String::from));
+        self.add_row(LINE_HEIGHT, &drawn);
+    }
+
+    fn add_log(&mut self, above: &[(Index, Index)], line: &LogLine) {
+        let Sheet { ruler, paint, pointing, .. } = &*self;
+        let table = ruler.table;
+        let shows_applied = pointing.asks_for(Detail::Applied);
+        let mut drawn = ruler.draw_saved(above, &line.saved, paint) + &self.draw_head(line);
+        drawn += &frame_row(
+            PADDING,
+            HEIGHT,
+            "",
+            &ruler.draw_spans(line, Pointers::default(), shows_applied, paint),
+        );
+        for (column, cell) in table.columns.iter().zip(&line.cells) {
+            let LogCell::Entry { term, ref face, status, is_applied, changes_members, .. } = *cell else {
+                continue;
+            };
+            let entry = EntryBox {
+                term,
+                face,
+                is_saved: status != Status::Stored,
+                is_dim: line.servers.iter().all(|id| pointing.dims_entry(*id, column.index)),
+                is_repeat: table.original_of(column, cell).is_some(),
+                changes_members,
+            };
+            let area @ Area { left, width, .. } = self.locate(column);
+            drawn += &entry.draw(area, FONT, paint);
+            if is_applied && shows_applied {
+                drawn += &format!(
+                    r#"<rect x="{left}" y="{HEIGHT}" width="{width}" height="{PADDING}" fill="{}"/>"#,
+                    paint.ink
                 );
             }
-            y += ROW_HEIGHT;
         }
-        if !outline.is_empty() {
-            y += LABEL_HEIGHT + 4.0;
+        drawn += &frame_row(PADDING + HEIGHT, FONT, "", &ruler.draw_knowledge(line, true, paint));
+        let numbers = [line.pointers.next, line.pointers.matched]
+            .map(|it| it.map(|it| it.to_string()).unwrap_or_default());
+        drawn += &self.write_numbers(PADDING + HEIGHT / 2, numbers);
+        self.add_row(self.measure_row(), &drawn);
+    }
+
+    /// Draws a row's name, and its server's disc and role if the table has them.
+    fn draw_head(&self, line: &LogLine) -> String {
+        let Paint { ink, grey, surface, .. } = self.paint;
+        let y = PADDING + HEIGHT / 2;
+        let role = if self.ruler.table.margins.has_roles { line.name_role() } else { "" };
+        let [id] = line.servers[..] else {
+            return write(
+                MARGIN,
+                y,
+                "start",
+                ink,
+                &phrase!("count.servers", n = line.servers.len()).to_string(),
+            );
+        };
+        let Some(term) = line.disc else {
+            let colour = if line.is_down { grey } else { ink };
+            return write(MARGIN, y, "start", colour, format!("{id} {role}").trim_end());
+        };
+        let (hue, on_hue) = palette::term_colours(term);
+        let (look, colour) = match (line.leads, line.is_down) {
+            (true, _) => (format!(r#"fill="{hue}""#), on_hue),
+            (false, true) => (format!(r#"fill="none" stroke="{grey}" stroke-dasharray="2 4""#), grey),
+            (false, false) => (format!(r#"fill="{surface}" stroke="{hue}""#), ink),
+        };
+        let width = (DISC_LETTERS * LETTER_WIDTH) as i32 - PADDING;
+        let left = self.ruler.left - width - 2 * PADDING;
+        format!(
+            r#"<rect x="{left}" y="{PADDING}" width="{width}" height="{HEIGHT}" rx="{}" stroke-width="2" {look}/>"#,
+            HEIGHT / 2
+        ) + &write(left + width / 2, y, "middle", colour, &format!("{id} {}", name_term(term)))
+            + &write(left - 2 * PADDING, y, "end", if line.leads { ink } else { grey }, role)
+    }
+
+    /// Adds the row of the committed entries that were lost, struck out.
+    fn add_lost_entries(&mut self) {
+        let table = self.ruler.table;
+        if table.lost.is_empty() {
+            return;
+        }
+        let alarm = self.paint.alarm;
+        let mut drawn = write(MARGIN, PADDING + HEIGHT / 2, "start", alarm, phrase!("log.lost").text());
+        for (column, lost) in table.columns.iter().zip(&table.lost) {
+            let Some(lost) = lost else { continue };
+            let area @ Area { left, width, .. } = self.locate(column);
+            drawn += &draw_hollow(lost.term, &lost.face, area, &self.paint);
+            drawn += &format!(
+                r#"<path d="M{left} {PADDING}l{width} {HEIGHT}" stroke="{alarm}" stroke-width="2"/>"#
+            );
+        }
+        self.add_row(HEIGHT + 2 * PADDING, &drawn);
+    }
+
+    /// Adds the commands that have no room in their boxes, and says what a flag means.
+    fn add_list(&mut self, letters: usize) {
+        let table = self.ruler.table;
+        let Listing { lines, omission, .. } = table.list_entries(MAX_LINES, letters, None);
+        let mut texts = Vec::from_iter((!omission.is_empty()).then_some(omission));
+        for line in lines {
+            let name = format!(
+                "{} {}",
+                phrase!("log.remark.term", index = line.index, term = line.term),
+                line.remark
+            );
+            texts.push(phrase!("log.remark", entry = name.trim_end(), words = line.words).to_string());
+        }
+        let is_flag =
+            |cell: &LogCell| matches!(cell, LogCell::Entry { face, .. } if face.label == Label::Flag);
+        let has_flag = table.rows().flat_map(|row| &row.cells).any(is_flag);
+        for words in texts {
+            self.add_words(MARGIN, String::new(), &words);
+        }
+        if has_flag {
+            let grey = self.paint.grey;
+            let flag = format!(
+                r#"<path d="M{MARGIN} 21v-13l9 3.5l-9 3.5" fill="{grey}" stroke="{grey}" stroke-width="1.5"/>"#
+            );
+            self.add_words(MARGIN + FONT, flag, phrase!("log.line.noop").text());
         }
     }
-    if !table.lost.is_empty() {
-        marks += &draw_lost_row(&table, y, palette);
-        y += ROW_HEIGHT;
+
+    /// Adds a line of words that begin at `x`, after a `mark`.
+    fn add_words(&mut self, x: i32, mark: String, words: &str) {
+        self.right = self.right.max(x + text_width(words, FONT_SIZE) as i32);
+        self.add_row(LINE_HEIGHT, &(mark + &write(x, LINE_HEIGHT / 2, "start", self.paint.grey, words)));
     }
-    let Listing { lines, omission, .. } = table.list_entries(MAX_LINES, letters, None);
-    let mut texts = Vec::from_iter((!omission.is_empty()).then_some(omission));
-    for line in lines {
-        let name =
-            format!("{} {}", phrase!("log.remark.term", index = line.index, term = line.term), line.remark);
-        texts.push(phrase!("log.remark", entry = name.trim_end(), words = line.words).to_string());
-    }
-    for words in texts {
-        marks += &text(MARGIN, y + 18.0, FONT_SIZE, "start", palette.ink, &words);
-        right = right.max(MARGIN + count_letters(&words) as f64 * LABEL_LETTER_WIDTH);
-        y += LINE_HEIGHT;
-    }
-    let cells = table.rows().flat_map(|row| &row.cells);
-    let term = cells
-        .filter_map(|cell| if let LogCell::Entry { term, .. } = cell { Some(*term) } else { None })
-        .max();
-    let has_conflict = table.rows().any(|row| row.conflict.is_some());
-    let term = term.unwrap_or(Term(1));
-    let legend_height =
-        legend::draw(&mut marks, (MARGIN, y + 12.0), term, palette, has_paper_words, has_conflict);
-    Drawing { marks, width: right.max(legend::WIDTH) + MARGIN, height: y + 12.0 + legend_height }
 }
 
-fn make_ruler(table: &LogTable) -> Ruler<'_> {
-    let left = (MARGIN + table.margins.head_letters as f64 * LETTER_WIDTH) as i32;
-    Ruler { table, left, hundred_letters: (100.0 * LETTER_WIDTH) as usize }
+fn draw_hollow(term: Term, face: &Face, area: Area, paint: &Paint) -> String {
+    EntryBox { term, face, is_saved: false, is_dim: false, is_repeat: false, changes_members: false }
+        .draw(area, FONT, paint)
 }
 
-/// Returns the position of the edge after an index.
-fn x_after(table: &LogTable, index: Index) -> f64 {
-    f64::from(make_ruler(table).locate(index))
-}
-
-/// Returns the place of each column in a row.
-fn places(table: &LogTable, y: f64) -> impl Iterator<Item = Place> {
-    table.columns.iter().map(move |column| {
-        let x = x_after(table, column.first().previous());
-        Place { x, y, width: x_after(table, column.index) - x - GAP }
-    })
-}
-
-/// Gives what a [`Ruler`] has drawn a line of this height.
-fn frame_spans(y: f64, height: f64, spans: &str) -> String {
-    if spans.is_empty() {
-        return String::new();
-    }
+/// Writes words around the height `y`.
+fn write(x: i32, y: i32, anchor: &str, fill: &str, words: &str) -> String {
     format!(
-        r#"<svg y="{y}" height="{height}" overflow="visible" font-size="{FONT_SIZE}" font-weight="600">{spans}</svg>"#
+        r#"<text x="{x}" y="{}" text-anchor="{anchor}" fill="{fill}">{}</text>"#,
+        y + FONT / 3,
+        escape_xml(words)
     )
-}
-
-fn text(x: f64, y: f64, size: f64, anchor: &str, fill: &str, words: &str) -> String {
-    let words = escape_xml(words);
-    format!(
-        r#"<text x="{x}" y="{y}" font-size="{size}" font-weight="600" text-anchor="{anchor}" fill="{fill}">{words}</text>"#
-    )
-}
-
-fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: &Palette) {
-    let baseline = y + HEIGHT / 2.0 + 6.0;
-    let name = match &line.servers[..] {
-        [only] => format!("{only} {}", line.role),
-        all => phrase!("count.servers", n = all.len()).to_string(),
-    };
-    *to += &text(MARGIN, baseline, FONT_SIZE, "start", palette.ink, name.trim_end());
-    let marks = line.list_marks(NUMBER_LETTERS.len());
-    let paint = Paint { surface: palette.raised, ink: palette.ink, grey: palette.ink_3, ..Paint::print() };
-    *to += &frame_spans(y, HEIGHT, &make_ruler(table).draw_spans(line, marks, &paint));
-    let mut pointers = String::new();
-    for ((column, place), cell) in table.columns.iter().zip(places(table, y)).zip(&line.cells) {
-        if column.is_past() {
-            continue;
-        }
-        *to += &draw_entry(
-            cell,
-            (column.index, line.known_to),
-            place,
-            table.original_of(column, cell).is_some(),
-            palette,
-        );
-        let is_here = |index: &Index| *index == column.index;
-        pointers.extend(marks.next.filter(is_here).map(|_| next_mark(place, palette)));
-        pointers.extend(line.conflict.filter(is_here).map(|_| conflict_mark(place, palette)));
-    }
-    if marks.next == Some(table.end().next()) {
-        pointers += &next_mark(Place { x: x_after(table, table.end()), y, width: 0.0 }, palette);
-    }
-    *to += &pointers;
-}
-
-/// Draws the outline of a group's saved entries with its label; empty if no entry is saved.
-fn draw_outline(table: &LogTable, group: &LogGroup, top: f64, palette: &Palette) -> String {
-    let x = |index: Index| x_after(table, index) - 3.5;
-    let y = |rows: usize| top + rows as f64 * ROW_HEIGHT - (ROW_HEIGHT - HEIGHT) / 2.0;
-    let index = group.saved_to;
-    let end = x(index);
-    let measure = |words: &str| (count_letters(words) + 2) as f64 * LABEL_LETTER_WIDTH;
-    let labels = group.name_outline();
-    let Some(label) = labels.iter().find(|it| measure(it) <= end).or(labels.last()) else {
-        return String::new();
-    };
-    let width = measure(label);
-    let left = (end - width).max(0.0);
-    let bottom = y(group.rows.len());
-    let outline = group.trace_outline(&|index, rows| format!("{} {}", x(index), y(rows)));
-    let stem = format!(r#"<path d="M{end} {}V{bottom}" stroke-dasharray="3 3"/>"#, y(group.find_stem()));
-    let ink = palette.ink_2;
-    format!(
-        r#"<g stroke="{ink}" stroke-width="1.5"><path d="{outline}" fill="none" data-committed-to="{index}"/>{stem}<path d="M{left} {bottom}h{width}v{LABEL_HEIGHT}H{left}z" fill="{ink}"/></g>"#
-    ) + &text(left + width / 2.0, bottom + 16.0, FONT_SIZE, "middle", palette.raised, label)
-}
-
-/// Draws the row with the committed entries that were lost, struck out.
-fn draw_lost_row(table: &LogTable, y: f64, palette: &Palette) -> String {
-    let mut drawn =
-        text(MARGIN, y + HEIGHT / 2.0 + 6.0, FONT_SIZE, "start", palette.alarm(), phrase!("log.lost").text());
-    for (place, lost) in places(table, y).zip(&table.lost) {
-        let Some(LostCell { term, face, .. }) = lost else { continue };
-        drawn += &entry_box(place, *term, Shade::Solid);
-        drawn += &hollow(place, palette);
-        drawn += &draw_face(face, place, palette.ink);
-        let _ = write!(
-            drawn,
-            r#"<path d="M{} {y}l{} {HEIGHT}" stroke="{}" stroke-width="2"/>"#,
-            place.x,
-            place.width,
-            palette.alarm()
-        );
-    }
-    drawn
-}
-
-/// Draws the sign ≠ as a badge on a cell's corner, because beside the term it would read as "not term 2".
-fn conflict_mark(Place { x, y, width }: Place, palette: &Palette) -> String {
-    format!(r#"<circle cx="{}" cy="{}" r="9" fill="{}"/>"#, x + width, y + 3.0, palette.ink)
-        + &text(x + width, y + 8.5, 16.0, "middle", palette.raised, "≠")
-}
-
-/// Draws the arrow of nextIndex in the gap before a cell.
-fn next_mark(Place { x, y, .. }: Place, palette: &Palette) -> String {
-    format!(r#"<path d="M{} {}l-5 7v-14z" fill="{}"/>"#, x - 1.0, y + HEIGHT / 2.0, palette.ink)
-}
-
-/// Draws the flag of the entry that begins a term around a point.
-fn flag(x: f64, y: f64, ink: &str) -> String {
-    format!(
-        r#"<path d="M{x} {y}m-5 8v-16l12 4.5l-12 4.5" fill="{ink}" stroke="{ink}" stroke-width="2" stroke-linejoin="round"/>"#
-    )
-}
-
-/// Draws the box of an entry.
-fn entry_box(Place { x, y, width }: Place, term: Term, shade: Shade) -> String {
-    let hue = palette::term_colours(term).0;
-    let paint = match shade {
-        Shade::Dashed => r#" fill-opacity="0.18" stroke-dasharray="5 3""#,
-        Shade::Pale => r#" fill-opacity="0.18""#,
-        Shade::Solid => "",
-    };
-    format!(
-        r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{hue}" stroke="{hue}" stroke-width="2"{paint}/>"#
-    )
-}
-
-/// Draws the line under an entry that its server has applied.
-fn underline(Place { x, y, width }: Place, ink: &str) -> String {
-    let (left, foot, length) = (x - 1.0, y + HEIGHT - 2.0, width + 2.0);
-    format!(r#"<rect x="{left}" y="{foot}" width="{length}" height="4.5" rx="1" fill="{ink}"/>"#)
-}
-
-/// Covers the inside of an entry's box.
-fn hollow(Place { x, y, width }: Place, palette: &Palette) -> String {
-    format!(
-        r#"<rect x="{}" y="{}" width="{}" height="{}" rx="3" fill="{}"/>"#,
-        x + 1.0,
-        y + 1.0,
-        width - 2.0,
-        HEIGHT - 3.0,
-        palette.raised
-    )
-}
-
-/// Draws the slanted lines over an entry that isn't on the disk yet.
-fn hatching(Place { x, y, width }: Place, term: Term) -> String {
-    const SLANT: u32 = 12;
-    let lines: String = (SLANT..width as u32)
-        .step_by(7)
-        .map(|top| format!("M{} {y}l-{SLANT} {HEIGHT}", x + f64::from(top)))
-        .collect();
-    let hue = palette::term_colours(term).0;
-    format!(r#"<path d="{lines}" stroke="{hue}" stroke-opacity="0.35" stroke-width="2"/>"#)
-}
-
-/// Draws an entry in its box. A repeat of an earlier request is hollow, because it changes nothing.
-fn draw_entry(
-    cell: &LogCell,
-    (index, known_to): (Index, Option<Index>),
-    place: Place,
-    is_repeat: bool,
-    palette: &Palette,
-) -> String {
-    let LogCell::Entry { term, face, status, is_applied, is_unsynced, .. } = cell else {
-        return String::new();
-    };
-    let shade = Shade::of(index, *status, known_to);
-    let is_pale = shade != Shade::Solid || is_repeat;
-    let fill = if is_pale { palette.ink } else { palette::term_colours(*term).1 };
-    let mut drawn = entry_box(place, *term, shade);
-    if *is_applied {
-        drawn += &underline(place, palette.ink);
-    }
-    if is_repeat {
-        drawn += &hollow(place, palette);
-    } else if *is_unsynced {
-        drawn += &hatching(place, *term);
-    }
-    drawn + &draw_face(face, place, fill)
-}
-
-/// Draws the text and the flag of an entry.
-fn draw_face(Face { term, label }: &Face, place: Place, fill: &str) -> String {
-    let words = match label {
-        Label::Blank | Label::Flag => term.clone(),
-        Label::Words(words) => format!("{term}|{words}"),
-    };
-    let flag_width = if *label == Label::Flag { 2.0 * LETTER_WIDTH } else { 0.0 };
-    let middle = place.x + (place.width - flag_width) / 2.0;
-    let y = place.y + HEIGHT / 2.0;
-    let mut drawn = String::new();
-    if *label == Label::Flag {
-        drawn += &flag(middle + (count_letters(&words) as f64 / 2.0 + 1.0) * LETTER_WIDTH, y, fill);
-    }
-    let words = text(middle, y + 6.0, 18.0, "middle", fill, &words);
-    drawn + &format!(r#"<g font-family="JetBrains Mono, monospace">{words}</g>"#)
 }

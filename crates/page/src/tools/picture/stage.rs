@@ -1,7 +1,5 @@
 //! Draws the picture for slides: the ring at the left, the logs and the data at the right.
 
-use std::fmt::Write;
-
 use crate::model::page::RunPage;
 use crate::recording::Frame;
 use crate::store::shown;
@@ -10,6 +8,7 @@ use crate::story::harm::write_red_line;
 use crate::tools::picture::logs::{self, FONT_SIZE};
 use crate::tools::picture::palette::Palette;
 use crate::tools::picture::{Drawing, escape_xml, slide};
+use crate::words::count_letters;
 use crate::words::language::phrase;
 
 const MAX_DATA_LINES: usize = 8;
@@ -17,9 +16,8 @@ const MAX_LETTERS: usize = 36;
 /// The greatest width of the logs, in characters, with which a slide needn't shrink.
 const MAX_PROJECTED_LETTERS: usize = 53;
 const ROW_HEIGHT: f64 = 30.0;
-/// The width of a key with its value, and of a server's column.
-const TEXT_WIDTH: f64 = 436.0;
-const COLUMN_WIDTH: f64 = 36.0;
+/// The width of a character of a key or a value.
+const LETTER_WIDTH: f64 = 10.8;
 const MARGIN: f64 = 16.0;
 
 /// Puts a ring that was copied from the page beside the logs and the data of a frame.
@@ -33,7 +31,7 @@ pub fn for_projector(ring: &Drawing, page: &RunPage, palette: &Palette) -> Drawi
 }
 
 fn draw(ring: &Drawing, page: &RunPage, palette: &Palette, log_letters: usize) -> Drawing {
-    let logs = logs::draw_within(log_letters, &page.run.frame.cluster, palette, page.has_paper_words());
+    let logs = logs::draw(page, palette, log_letters, true);
     let data = data_table(&page.run.frame, palette);
     let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
     let height = ring.height.max(data_top + data.height);
@@ -65,48 +63,30 @@ fn draw(ring: &Drawing, page: &RunPage, palette: &Palette, log_letters: usize) -
     }
 }
 
-/// Draws the verdict, and a line for each value with a dot for each server that holds it.
-fn data_table(frame: &Frame, Palette { ink, ink_2, .. }: &Palette) -> Drawing {
+/// Draws the verdict, and a line for each value. A value that some servers lack names those that hold it.
+fn data_table(frame: &Frame, Palette { ink, .. }: &Palette) -> Drawing {
     let sight = Sight { lines: MAX_DATA_LINES, ..Sight::default() };
     let data = Data::of(&frame.cluster, !frame.violations.is_empty(), &sight);
-    let servers = data.groups.concat();
-    let x = |column: usize| TEXT_WIDTH + COLUMN_WIDTH * (column as f64 + 0.5);
-    let y = |row: usize| ROW_HEIGHT * (row as f64 + 0.5);
     let label = |x: f64, row: usize, style: &str, words: &str| {
+        let y = ROW_HEIGHT * (row as f64 + 0.5) + 5.0;
         format!(
-            r#"<text x="{x}" y="{}" font-size="{FONT_SIZE}" fill="{ink}" {style}>{}</text>"#,
-            y(row) + 5.0,
+            r#"<text x="{x}" y="{y}" font-size="{FONT_SIZE}" fill="{ink}" {style}>{}</text>"#,
             escape_xml(words)
         )
     };
     let mut marks = label(MARGIN, 0, r#"font-weight="600""#, &data.verdict);
-    marks.extend(
-        servers
-            .iter()
-            .enumerate()
-            .map(|(column, id)| label(x(column), 0, r#"text-anchor="middle""#, &id.to_string())),
-    );
+    let mut width = MARGIN + slide::text_width(&data.verdict, FONT_SIZE);
     for (line, row) in data.lines.iter().zip(1..) {
         let words = match &line.value {
             Some(value) => shown::assignment(&line.key, value, MAX_LETTERS, &data.keys()),
             None => format!("{} ({})", shown::key(&line.key, MAX_LETTERS / 2, &data.keys()), line.remark),
         };
-        marks += &label(
-            MARGIN,
-            row,
-            r#"font-family="JetBrains Mono, monospace""#,
-            &shown::cut(&words, MAX_LETTERS),
-        );
-        for (column, id) in servers.iter().enumerate() {
-            let (x, y, fill) = (x(column), y(row), if line.holders.contains(id) { ink } else { "none" });
-            let _ = match data.down.contains(id) {
-                true => write!(marks, r#"<path d="M{} {y}h10" stroke="{ink_2}" stroke-width="2"/>"#, x - 5.0),
-                false => write!(
-                    marks,
-                    r#"<circle cx="{x}" cy="{y}" r="6" fill="{fill}" stroke="{ink_2}" stroke-width="1.5"/>"#
-                ),
-            };
-        }
+        let words = shown::cut(&words, MAX_LETTERS);
+        let names = Vec::from_iter(data.name_holders(line).into_iter().map(|(names, _)| names)).join(", ");
+        let x = 2.0 * MARGIN + count_letters(&words) as f64 * LETTER_WIDTH;
+        marks += &label(MARGIN, row, r#"font-family="JetBrains Mono, monospace""#, &words);
+        marks += &label(x, row, r#"font-weight="600""#, &names);
+        width = width.max(x + slide::text_width(&names, FONT_SIZE));
     }
     let last = if data.has_more {
         "…"
@@ -116,5 +96,5 @@ fn data_table(frame: &Frame, Palette { ink, ink_2, .. }: &Palette) -> Drawing {
         ""
     };
     marks += &label(MARGIN, data.lines.len() + 1, "", last);
-    Drawing { marks, width: x(servers.len()), height: ROW_HEIGHT * (data.lines.len() + 2) as f64 }
+    Drawing { marks, width: width + MARGIN, height: ROW_HEIGHT * (data.lines.len() + 2) as f64 }
 }

@@ -3,7 +3,7 @@
 use std::f64::consts::TAU;
 use std::rc::Rc;
 
-use super::{Layout, card_size, sign_size};
+use super::{Layout, card_size, is_chip, sign_size};
 use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::label::{label_box, role_box};
@@ -12,13 +12,14 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, THICKNESS, Wall};
 use crate::ui::draw::geometry::{Lane, Plan, Point, Scale, Size, TAG_SIZE, TIMER_RADIUS};
 
-/// The factors by which a verdict or a card shrinks until it has room, and the smallest type that it may have then.
+/// The factors by which a verdict or a card shrinks until it has room.
 const SHRINK_FACTORS: [f64; 4] = [1.0, 0.92, 0.8, 0.65];
-const MIN_FONT: f64 = 12.0;
 /// What a place costs if it collides with something: more than any place that is merely far away or on the wrong side.
 const COLLISION_COST: f64 = 100_000.0;
 /// The sizes of a leader's count with the voters' names, and with dots, in em.
 const COUNT_SIZES: [(f64, f64); 2] = [(8.4, 3.7), (5.2, 3.5)];
+/// The places along a wall beside which a verdict is tried, as fractions of the wall's length.
+const SIGN_PLACES: [f64; 9] = [0.0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 0.9, 0.97];
 /// The widths of a client's chip: with its name and its answer, and with only its name.
 const CHIP_WIDTHS: [f64; 2] = [56.0, TAG_SIZE.width];
 /// The number of a group's servers for which a client's line is kept clear of texts.
@@ -54,7 +55,7 @@ impl Layout {
         client: ClientId,
         group: usize,
         asked: Option<ServerId>,
-        is_chip: bool,
+        as_chip: bool,
     ) -> bool {
         let (Plan { size: field, scale, servers, .. }, floor) = (&*self.plan, &self.floors[group]);
         let centre = wall::centre(floor);
@@ -103,8 +104,9 @@ impl Layout {
                 + start.distance(centre)
         };
         let best = |size| cheapest(self.boxes_everywhere(size), cost);
-        let sizes: Vec<Size> = match is_chip {
-            true => CHIP_WIDTHS.map(|width| Size { width, ..TAG_SIZE }).into(),
+        let k = scale.raise_for_text(1.0);
+        let sizes: Vec<Size> = match as_chip {
+            true => CHIP_WIDTHS.map(|width| Size { width: width * k, height: TAG_SIZE.height * k }).into(),
             false => shrinking(card_size(*scale), *scale).collect(),
         };
         let mut card = Rect::default();
@@ -117,10 +119,10 @@ impl Layout {
         is_free
     }
 
-    /// Enlarges a card in its place to the first of the `sizes` that has room. A chip stays a chip.
-    pub(crate) fn enlarge_card(&mut self, nth: usize, sizes: &[Size]) {
+    /// Gives a card, in its place, the first of the `sizes` that has room. A chip stays a chip.
+    pub(crate) fn resize_card(&mut self, nth: usize, sizes: &[Size]) {
         let card = self.cards[nth];
-        if card.size.height <= TAG_SIZE.height || sizes.first().is_none_or(|size| card.holds(*size)) {
+        if is_chip(card, self.plan.scale) || sizes.is_empty() {
             return;
         }
         self.cards[nth] = Rect::default();
@@ -138,12 +140,15 @@ impl Layout {
             }
         }
         let is_free = |rect: &Rect| {
-            !self.is_taken(*rect) && !crosses(*rect, &links) && !self.is_behind_wall(*rect, card.center)
+            card.holds(rect.size)
+                || !self.is_taken(*rect)
+                    && !crosses(*rect, &links)
+                    && !self.is_behind_wall(*rect, card.center)
         };
-        let enlarged = candidates.into_iter().find(is_free).unwrap_or(card);
-        self.cards[nth] = enlarged;
+        let resized = candidates.into_iter().find(is_free).unwrap_or(card);
+        self.cards[nth] = resized;
         if let Some(start) = Rc::make_mut(&mut self.plan).clients.values_mut().nth(nth) {
-            *start = enlarged.nearest(card.center.toward(*start, 3.0));
+            *start = resized.nearest(card.center.toward(*start, 3.0));
         }
     }
 
@@ -176,42 +181,35 @@ impl Layout {
     /// Returns the box of a group's verdict, without a size if it has no room.
     pub(super) fn place_sign(&self, floor: &[Point]) -> Rect {
         let scale = self.plan.scale;
-        let upright = Size { width: 4.8 * scale.font, height: 3.7 * scale.font };
-        let one_line = Size { width: 7.2 * scale.font, height: 1.4 * scale.font };
-        let mut sizes = shrinking(sign_size(scale), scale)
-            .chain((!scale.beside).then_some(upright))
-            .chain(self.plan.size.is_cramped().then_some(one_line));
-        self.place_beside(floor, &mut sizes).unwrap_or_default()
+        let one_line = Size { width: 5.6 * scale.font, height: 1.3 * scale.font };
+        self.place_beside(floor, &mut shrinking(sign_size(scale), scale).chain([one_line]))
+            .unwrap_or_default()
     }
 
-    /// Returns a free box near a group, of the first size for which there is one.
+    /// Returns a free box beside a wall, on a group's side, of the first size for which there is one.
     fn place_beside(&self, floor: &[Point], sizes: &mut dyn Iterator<Item = Size>) -> Option<Rect> {
         let scale = self.plan.scale;
         let centre = wall::centre(floor);
-        // Messages fly through the middle of the ring.
-        let corners = self.floors.concat();
-        let middle = wall::centre(&corners);
-        let others = Vec::from_iter(corners.iter().copied().filter(|at| !floor.contains(at)));
         let (links, counts) = (self.links(), self.find_places_for_counts());
+        let along = |wall: &Wall| SIGN_PLACES.map(|share| wall.from.toward(wall.to, share));
+        let on_walls: Vec<Point> = self.walls.iter().flat_map(along).collect();
+        // Messages fly through the middle of the ring. Verdicts at the same end of a wall can also be read together.
+        let ends: Vec<Point> = self.walls.iter().map(|wall| wall.to).collect();
+        // Between three or more walls, a verdict that is far from its servers would seem to be another group's.
+        let pull = if self.walls.len() == 1 { 0.1 } else { 3.0 };
         let cost = |rect: Rect| {
-            // A verdict that is about as near to another side's server reads as that side's.
-            let lead = distance_to_nearest(rect, &others) - distance_to_nearest(rect, floor);
-            let stray = (scale.radius - lead).max(0.0);
-            let on_links = floor_overlap(rect, floor, scale);
             let is_bad = self.is_behind_wall(rect, centre) || self.is_taken(rect) || crosses(rect, &links);
             f64::from(u8::from(is_bad)) * COLLISION_COST
                 + 30.0 * self.overlap_depth(rect)
-                + 15.0 * on_links
-                + 15.0 * stray
-                + 5.0 * rect.circle_overlap(middle, self.plan.size.height / 4.0)
+                + 15.0 * floor_overlap(rect, floor, scale)
                 + measure_crowding(rect, &counts)
-                + rect.center.distance(centre)
+                + 4.0 * distance_to_nearest(rect, &on_walls)
+                + 0.5 * distance_to_nearest(rect, &ends)
+                + pull * rect.center.distance(centre)
         };
         let best = |size| {
-            let near = |at: &Point| {
-                [4.0, 24.0, 48.0, 80.0].map(|far| self.boxes_around(*at, size, scale.floor_radius() + far))
-            };
-            cheapest(floor.iter().flat_map(near).flatten().chain(self.boxes_everywhere(size)), cost)
+            let near = on_walls.iter().flat_map(|at| self.boxes_around(*at, size, THICKNESS * scale.k));
+            cheapest(near.chain(self.boxes_everywhere(size)), cost)
         };
         sizes.map(best).find(|sign| cost(*sign) < COLLISION_COST)
     }
@@ -322,7 +320,7 @@ fn floor_overlap(rect: Rect, floor: &[Point], scale: Scale) -> f64 {
 fn shrinking(size: Size, scale: Scale) -> impl Iterator<Item = Size> {
     let factors = SHRINK_FACTORS
         .into_iter()
-        .filter(move |factor| *factor == 1.0 || scale.font * factor >= MIN_FONT - 0.1);
+        .filter(move |factor| *factor == 1.0 || scale.font * factor >= scale.min_font() - 0.1);
     factors.map(move |factor| Size { width: size.width * factor, height: size.height * factor })
 }
 

@@ -79,8 +79,15 @@ fn every_split() -> impl Iterator<Item = (String, Layout)> {
             let name = format!("{groups:?} in {width}");
             let (clients, client_groups) = (0..count).map(|nth| (ClientId(nth as u32 + 1), nth)).unzip();
             let size = Size { width, height };
-            let input =
-                LayoutInput { size, presenting, client_cards: true, servers, clients, groups, client_groups };
+            let input = LayoutInput {
+                size,
+                venue: Venue::of(presenting),
+                client_cards: true,
+                servers,
+                clients,
+                groups,
+                client_groups,
+            };
             (name, Layout::new(&input))
         })
     })
@@ -177,7 +184,7 @@ fn two_cards_on_the_small_side_leave_its_verdict_visible() {
         let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
         let Layout { cards, verdict_boxes, .. } = Layout::new(&LayoutInput {
             size: Size { width, height },
-            presenting: true,
+            venue: Venue::Projector,
             client_cards: true,
             groups: vec![servers[..2].to_vec(), servers[2..].to_vec()],
             servers,
@@ -199,8 +206,15 @@ fn in_a_split_no_role_lies_on_another_server() {
             let groups = vec![servers[..small].to_vec(), servers[small..].to_vec()];
             let size = Size { width, height };
             let (clients, client_groups) = (vec![ClientId(1)], vec![0]);
-            let input =
-                LayoutInput { size, presenting, client_cards: true, groups, servers, clients, client_groups };
+            let input = LayoutInput {
+                size,
+                venue: Venue::of(presenting),
+                client_cards: true,
+                groups,
+                servers,
+                clients,
+                client_groups,
+            };
             let Layout { plan, .. } = Layout::new(&input);
             let Scale { font, radius, .. } = plan.scale;
             for (id, ServerPosition { at, label }) in &plan.servers {
@@ -222,7 +236,7 @@ fn in_a_split_no_role_lies_on_another_server() {
 fn two_cards_in_a_presented_lesson_cover_no_label() {
     let Layout { plan, cards, .. } = Layout::new(&LayoutInput {
         size: Size { width: 731.0, height: 275.0 },
-        presenting: true,
+        venue: Venue::Projector,
         client_cards: true,
         servers: (1..=5).map(ServerId).collect(),
         clients: (1..=2).map(ClientId).collect(),
@@ -263,8 +277,15 @@ fn discs_keep_their_size_in_every_split_on_a_laptop() {
             let mut rest = servers.iter().copied();
             let groups = sizes.iter().map(|size| rest.by_ref().take(*size).collect()).collect();
             let (size, clients, client_groups) = (Size { width, height }, vec![ClientId(1)], vec![0]);
-            let input =
-                LayoutInput { size, presenting, client_cards: true, servers, clients, groups, client_groups };
+            let input = LayoutInput {
+                size,
+                venue: Venue::of(presenting),
+                client_cards: true,
+                servers,
+                clients,
+                groups,
+                client_groups,
+            };
             let radius = Layout::new(&input).plan.scale.radius;
             assert!(radius >= 20.0, "{sizes:?} in {size:?}: {radius}");
         }
@@ -305,7 +326,7 @@ fn every_client_stands_on_its_own_side_even_beyond_the_end_of_the_wall() {
         let size = Size { width, height };
         let input = LayoutInput {
             size,
-            presenting: false,
+            venue: Venue::Screen,
             client_cards: true,
             servers,
             clients,
@@ -341,28 +362,49 @@ fn on_a_phone_a_client_stands_nearer_to_the_server_that_it_asks_than_to_its_neig
 }
 
 #[test]
-fn in_a_narrow_ring_a_verdict_is_nearest_to_a_server_of_its_own_side() {
-    for size in [Size { width: 370.0, height: 490.0 }, Size { width: 385.0, height: 510.0 }] {
-        let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
+fn servers_move_only_if_no_straight_line_separates_the_sides() {
+    // On a flatter ring, no line passes between the top server and its neighbours.
+    for (width, height, venue) in [(600.0, 570.0, Venue::Screen), (660.0, 627.0, Venue::Screen)] {
+        let servers = Vec::from_iter((1..=5).map(ServerId));
+        let whole = LayoutInput { size: Size { width, height }, venue, servers, ..LayoutInput::default() };
+        let usual = Layout::new(&whole).plan;
+        for (small, stays) in
+            [([1, 1], true), ([3, 3], true), ([1, 2], true), ([1, 5], true), ([3, 4], true), ([1, 3], false)]
+        {
+            let (small, large) = whole.servers.iter().partition(|id| small.contains(&id.0));
+            let mut groups: Vec<Vec<ServerId>> = vec![small, large];
+            groups.sort();
+            let case = format!("{groups:?} in {width}");
+            let Layout { plan, walls, verdict_boxes, .. } =
+                Layout::new(&LayoutInput { groups, ..whole.clone() });
+            assert_eq!((plan.servers == usual.servers, walls.len()), (stays, 1), "{case}");
+            // The other side's links may leave its verdict no room at the line.
+            let gap = 3.0 * plan.scale.font;
+            let mut overlaps =
+                verdict_boxes.iter().map(|sign| sign.line_overlap(walls[0].from, walls[0].to, gap));
+            assert!(overlaps.any(|overlap| overlap > 0.0), "{case}: {verdict_boxes:?} are far from the line");
+        }
+    }
+}
+
+#[test]
+fn a_slides_discs_grow_with_its_box_and_its_messages_stay_readable() {
+    for (width, height, count, min_radius) in [
+        (1150.0, 480.0, 5, 55.0),
+        (1750.0, 740.0, 5, 85.0),
+        (450.0, 450.0, 5, 42.0),
+        (1150.0, 480.0, 25, 18.0),
+    ] {
+        let servers = Vec::from_iter((1..=count).map(ServerId));
         let input = LayoutInput {
-            size,
-            client_cards: true,
-            groups: vec![servers[..2].to_vec(), servers[2..].to_vec()],
+            size: Size { width, height },
+            venue: Venue::Slide,
             servers,
-            clients: vec![ClientId(1), ClientId(2)],
-            client_groups: vec![0, 1],
             ..LayoutInput::default()
         };
-        let Layout { plan, verdict_boxes, .. } =
-            Layout::for_calls(&input, &[Some(ServerId(1)), Some(ServerId(3))], 1.0);
-        for (side, sign) in [1..=2, 3..=5].into_iter().zip(verdict_boxes) {
-            let distance = |id: &u16| {
-                let at = plan.servers[&ServerId(*id)].at;
-                sign.nearest(at).distance(at)
-            };
-            let nearest = (1..=5).min_by(|one, other| distance(one).total_cmp(&distance(other))).unwrap();
-            assert!(side.contains(&nearest), "S{nearest} in {size:?}");
-        }
+        let plan = Layout::new(&input).plan;
+        assert!(plan.scale.radius >= min_radius, "{count} in {width}: {:?}", plan.scale);
+        assert!(plan.scale.font >= 21.0 && plan.message_scale() >= 1.5, "{count} in {width}");
     }
 }
 
@@ -373,7 +415,7 @@ fn presented_labels_grow_with_the_text_size() {
         let size = Size { width: 700.0, height: 440.0 };
         let input = LayoutInput {
             size,
-            presenting: true,
+            venue: Venue::Projector,
             servers: servers.clone(),
             groups,
             ..LayoutInput::default()

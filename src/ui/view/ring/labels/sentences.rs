@@ -1,4 +1,4 @@
-//! The short sentences beside a server: how it voted, whom it can't hear, and what it is sending or counting.
+//! The short sentences beside a server: why it refused a vote, whom it can't hear, and what it is sending or counting.
 
 use super::{Facts, MAX_WORDED_SERVERS};
 use crate::facts::Activity;
@@ -28,7 +28,7 @@ fn plain(text: &Phrase) -> Vec<Line> {
     vec![Line::Plain(text.to_string())]
 }
 
-/// Returns a server's remarks, such as how it voted or that its disk is slow, in three versions: all remarks in their
+/// Returns a server's remarks, such as why it refused a vote or that its disk is slow, in three versions: all remarks in their
 /// long form, all in their short form, and only the first in its short form. Empty if there are no remarks.
 pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
     let awaits_disk =
@@ -50,7 +50,7 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
     vec![long, all.iter().flat_map(|(_, short)| short.clone()).collect(), first.clone()]
 }
 
-/// Returns a server's answers to the candidates.
+/// Returns what the arrows don't show of a server's answers to the candidates: that its vote was lost, and why it refused.
 fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     let own =
         || facts.tallies.ballots.iter().filter(move |it| it.voter == mark.id && facts.tallies.is_notable(it));
@@ -59,39 +59,29 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     // Beside a candidate's vote for itself, its vote from an earlier term would look like a second vote in one term.
     let is_candidate = matches!(mark.role, RoleMark::Candidate(_));
     let yes = yes.filter(|yes| !(yes.is_superseded && is_candidate));
-    let given = yes.map(|yes| {
-        let short = phrase!("tally.yes.short", s = yes.candidate);
-        (
-            if yes.delivery == Delivery::Lost || yes.is_pre {
-                broken(&yes.describe())
-            } else {
-                plain(&yes.describe())
-            },
-            plain(&short),
-        )
-    });
+    let lost = yes.filter(|yes| yes.delivery == Delivery::Lost).map(|yes| broken(&yes.describe()));
     let has_refused = own().any(|ballot| ballot.denial.is_some());
     let mut all = if has_refused { refusals(facts, mark, yes) } else { Vec::new() };
-    if let Some(given) = given {
-        all.insert(0, given);
+    if let Some(lost) = lost {
+        all.insert(0, (lost.clone(), lost));
     }
     all
 }
 
 /// Explains why a server refused votes. `yes` is the vote that the server granted, if any. A refusal that only follows
-/// from that vote is mentioned without a reason.
+/// from that vote, or from the server's own candidacy, needs no words.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn refusals(facts: &Facts, mark: &ServerMark, yes: Option<&Ballot>) -> Vec<Remark> {
     let own = facts.tallies.ballots.iter().filter(|it| it.voter == mark.id && facts.tallies.is_notable(it));
     let refusal = |ballot: &Ballot| {
         let why = ballot.denial?;
-        // After "its yes was lost", a "so" would give the loss as the reason, of which the voter knows nothing.
-        if yes.is_some_and(|yes| yes.delivery != Delivery::Lost && why == Denial::AlreadyVoted(yes.candidate))
-        {
-            return Some((
-                vec![Line::Faint(phrase!("tally.no.so", s = ballot.candidate).to_string())],
-                Vec::new(),
-            ));
+        let is_shown = |vote: ServerId| match yes {
+            _ if vote == mark.id => matches!(mark.role, RoleMark::Candidate(_)),
+            Some(yes) => yes.candidate == vote && yes.delivery != Delivery::Lost,
+            None => false,
+        };
+        if matches!(why, Denial::AlreadyVoted(vote) if is_shown(vote)) {
+            return None;
         }
         if why == Denial::LeaderNear && mark.role == RoleMark::Leader {
             return Some((

@@ -16,8 +16,8 @@ use crate::sim::event::EventDetail;
 use crate::story::audit::watch_sitting;
 use crate::story::sides::sides;
 use crate::story::voters::voter_groups;
-use crate::ui::draw::geometry::MIN_LAPTOP_WIDTH;
 use crate::ui::draw::geometry::layout::LayoutInput;
+use crate::ui::draw::geometry::{MIN_LAPTOP_WIDTH, Venue};
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::view::ring::wording::Wording;
 use crate::words::language::current::select_phrases;
@@ -81,7 +81,7 @@ pub(crate) fn lay_out(
     };
     let layout = Layout::new(&LayoutInput {
         size: Size { width, height },
-        presenting,
+        venue: Venue::of(presenting),
         client_cards: true,
         servers: scene.server_ids(),
         clients: scene.client_ids(),
@@ -210,7 +210,8 @@ fn in_a_split_both_leaders_keep_their_crowns_and_the_waiting_write_its_count() {
 
 #[test]
 fn while_a_write_is_copied_the_leaders_role_count_and_client_keep_their_places() {
-    for stage in [(571.0, 390.0, false), (808.0, 610.0, false), (672.0, 455.0, true)] {
+    // The ring counts receipts only where no logs are shown, which leaves it more room.
+    for stage in [(808.0, 610.0, false), (672.0, 455.0, true)] {
         for leader in 1..=5 {
             let mut player = play(5, &format!("timeout S{leader}; run 100ms; SET plan gold @S{leader}"));
             let mut places = BTreeSet::new();

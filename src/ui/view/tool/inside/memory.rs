@@ -16,7 +16,6 @@ use crate::story::inside::memory::Memory;
 use crate::story::inside::rows::Row;
 use crate::story::log::name_members;
 use crate::ui::view::aligned_logs;
-use crate::words::language::current::has_paper_words;
 use crate::words::language::{Phrase, phrase};
 
 const MAX_FOLLOWERS_IN_A_ROW: usize = 6;
@@ -55,12 +54,6 @@ pub(super) fn view(
     // first line.
     let logs = AlignedLogs::of(close_up, now, has_happened.then_some(&disk.log));
     let before = Memory::of(&close_up.before);
-    // What a leader commits in this very decision isn't committed in the line before it, nor while the class guesses.
-    let leader = server_of(&close_up.before).filter(|it| it.is_leader()).zip(server_of(&close_up.after));
-    let truth = |index: Index, term: Term, is_believed: bool| match leader {
-        Some((before, after)) if before.commit_index < index && index <= after.commit_index => is_believed,
-        Some(_) | None => saved.contains(index, term),
-    };
     let row = |name: Phrase, read: fn(&Memory) -> String, on_disk: String| {
         let value = match now {
             Some(now) => change(&read(before.as_ref().unwrap_or(now)), &read(now)),
@@ -70,7 +63,7 @@ pub(super) fn view(
     };
     html! {
         <div class="server-state">
-            { aligned_logs::draw(&logs, &[], if has_paper_words() { None } else { Some(&truth) }) }
+            { draw_logs(close_up, &logs, saved) }
             <table class="memory" data-quiet="">
                 <tr>
                     <td></td>
@@ -83,6 +76,17 @@ pub(super) fn view(
             </table>
         </div>
     }
+}
+
+/// Draws the lines of the server's log.
+pub(super) fn draw_logs(close_up: &CloseUp, logs: &AlignedLogs, saved: &SavedEntries) -> Html {
+    // What a leader commits in this very decision isn't committed in the line before it, nor while the class guesses.
+    let leader = server_of(&close_up.before).filter(|it| it.is_leader()).zip(server_of(&close_up.after));
+    let truth = |index: Index, term: Term, is_believed: bool| match leader {
+        Some((before, after)) if before.commit_index < index && index <= after.commit_index => is_believed,
+        Some(_) | None => saved.contains(index, term),
+    };
+    aligned_logs::draw(logs, &[], Some(&truth))
 }
 
 /// Draws the heading of the disk's column, with what the disk is doing.

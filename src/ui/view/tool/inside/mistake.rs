@@ -24,18 +24,24 @@ pub(super) fn view(close_up: &CloseUp, rule: Rule, send: &Callback<Msg>) -> Html
         Rule::PersistTerm | Rule::PersistVote | Rule::PersistEntries | Rule::MatchWhatWasAcknowledged
     );
     let rows = close_up.rows.iter().enumerate().filter(|(_, row)| row.made.is_some() && !hides_checks);
-    let clause = describe_mistake(rule, close_up.server.into()).filter(|_| marked.is_none());
-    let result = actions::join(list_unconfirmed_copies(close_up).iter().map(Action::describe));
     html! {
         <ol class="checks">
             { for rows.map(|(position, row)| checks::answered(row, marked == Some(position), send)) }
-            if let Some(clause) = clause {
-                <li data-decides="">
-                    <span>{ phrase!("inside.mistake", mistake = clause).to_string() }</span>{ " " }
-                    if let Some(result) = result.filter(|_| rule == Rule::MatchWhatWasAcknowledged) { <b>{ result.to_string() }</b> }
-                </li>
-            }
+            if marked.is_none() { { draw_clause(close_up, rule) } }
         </ol>
+    }
+}
+
+/// Draws the line for a mistake that is in no check.
+pub(super) fn draw_clause(close_up: &CloseUp, rule: Rule) -> Html {
+    let result = actions::join(list_unconfirmed_copies(close_up).iter().map(Action::describe));
+    html! {
+        if let Some(clause) = describe_mistake(rule, close_up.server.into()) {
+            <li data-decides="">
+                <span>{ phrase!("inside.mistake", mistake = clause).to_string() }</span>{ " " }
+                if let Some(result) = result.filter(|_| rule == Rule::MatchWhatWasAcknowledged) { <b>{ result.to_string() }</b> }
+            </li>
+        }
     }
 }
 
@@ -46,7 +52,7 @@ pub(super) fn MistakeStyles() -> Html {
 }
 
 /// Returns the position of the check that goes wrong without a rule; `None` if the mistake is in no check.
-fn find_mistaken_row(rows: &[Row], rule: Rule) -> Option<usize> {
+pub(super) fn find_mistaken_row(rows: &[Row], rule: Rule) -> Option<usize> {
     let is_skipped = |row: &Row| row.made.as_ref().is_some_and(|it| it.skipped_by == Some(rule));
     let would_fail = |row: &Row| is_skipped(row) && row.made.as_ref().is_some_and(|it| !it.holds);
     let is_cut_short = |row: &Row| {

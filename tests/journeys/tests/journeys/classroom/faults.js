@@ -1,6 +1,6 @@
 // Defines `findFaults`, which returns what the back row can't read in the logs and on the servers.
 const MAX_WHOLE_LOG = 12, MIN_TERM_SIZE = 18;
-const all = selector => [...document.querySelectorAll(selector)].filter(it => it.checkVisibility());
+const all = selector => [...document.querySelectorAll(selector)].filter(it => it.checkVisibility({ opacityProperty: true }));
 const touch = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 // Digits fill neither the width nor the height of their box.
@@ -23,7 +23,7 @@ function findFaults() {
         if (mark) faults.push(`.${mark.className} covers ${term.closest('td').dataset.entry}`);
     }
 
-    const entries = [...document.querySelectorAll('[data-entry]')];
+    const entries = [...document.querySelectorAll('[data-entry]')].filter(it => !it.closest('.is-slide:not(.shows-logs) .logs'));
     const indexOf = entry => Number(entry.dataset.entry.split(':')[1]);
     if (entries.length > 0 && entries.every(entry => indexOf(entry) <= MAX_WHOLE_LOG)) {
         const room = document.querySelector('.log-rows, .history').getBoundingClientRect();

@@ -6,6 +6,9 @@ const ABRIDGED =
   '.health.broken, .tells-notes .told, .place, .brief-data, .replies, .run-name, .pace, .live-bar, .logs header, .data header, .sheet, .holdings, #log-title';
 // These are drawn by other means, or only for screen readers.
 const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .history, .ring, svg, select, textarea';
+// A slide keeps these only for screen readers.
+const OFF_SLIDE = `.is-slide:not(.shows-ring, .shows-time) .cluster, .is-slide:not(.shows-logs) .logs,
+  .is-slide:not(.shows-data) .sidebar > .data, .is-slide:not(.has-mistake) .replies`;
 const MIN_ROW_HEIGHT = 16,
   MIN_DISC_WIDTH = 24,
   MAX_CARD_DISTANCE = 120,
@@ -15,7 +18,11 @@ const MIN_ROW_HEIGHT = 16,
 
 const boxOf = (it) => it.getBoundingClientRect();
 const nameOf = (it) => it.classList[0] ?? it.localName;
-const isShown = (it) => boxOf(it).width > 2 && boxOf(it).height > 2 && getComputedStyle(it).visibility === 'visible';
+const isShown = (it) =>
+  boxOf(it).width > 2 &&
+  boxOf(it).height > 2 &&
+  getComputedStyle(it).visibility === 'visible' &&
+  !it.closest(OFF_SLIDE);
 const shown = (selector, within) => [...within.querySelectorAll(selector)].filter(isShown);
 const overlap = (a, b, slack = 1) =>
   Math.min(a.right, b.right) - Math.max(a.left, b.left) > slack &&
@@ -69,7 +76,10 @@ function* pictureFaults(frame) {
   const isCrowded = frame.matches('.has-commands:is(:not(.tells-card), .has-notice)') && innerHeight < 640;
   const hasLogs = shown('.logs', frame).length || isCrowded || frame.matches('.has-history, .tells-puzzle');
   const offersThem = shown('.swap, .earlier[aria-expanded=true], .has-history.has-events .tool', frame).length;
-  if (!(picture && hasLogs) && !offersThem) yield 'the ring or the logs are missing';
+  const hasSubject = frame.matches('.is-slide')
+    ? picture || logs || shown('.decision', frame).length
+    : picture && hasLogs;
+  if (!hasSubject && !offersThem) yield 'the ring or the logs are missing';
   // In a larger cluster, rows are shared or scroll.
   for (const server of logs && servers.length <= MAX_OWN_ROWS ? servers : []) {
     const row = logs.querySelector(`[data-of=${server}]`)?.closest('tr');

@@ -1,11 +1,11 @@
-// Returns the texts on the page that are cut off, or crossed by another text, a line or the wall. Also returns
+// Returns the texts on the page that are cut off, or crossed by another text, a link or the line of a split. Also returns
 // messages that cover each other, and removed servers without a word.
 
 // Moving messages pass over lines, and the link that skips ahead is off the screen.
 const SKIPPED = '.skip, select, .message, .lost, .hits, .reels, noscript';
 // These lie on an opaque shape, under which the lines end.
 const ON_A_SHAPE = '.disc-name, .term, .on-badge, .client *, .notice *, .plated *';
-const LINES = '.call-line, .link .line, .walls path, .walls line';
+const LINES = '.call-line, .link .line, .wall';
 
 const texts = [];
 const walker = document.createTreeWalker(document.querySelector('.app'), NodeFilter.SHOW_TEXT);
@@ -29,7 +29,7 @@ for (const it of texts) {
     if (it.box && sheet && it.box.bottom > sheet.getBoundingClientRect().bottom) it.box = null;
     const output = it.element.closest('.output')?.getBoundingClientRect(); // and so are earlier commands
     if (it.box && output && it.box.top < output.top) it.box = null;
-    const isBelowTitle = it.element.matches('.log thead th:first-child *') && !document.querySelector('.log header').offsetHeight;
+    const isBelowTitle = it.element.matches('.log thead th:first-child *') && document.querySelector('.log header')?.offsetHeight === 0;
     if (isBelowTitle) it.box = null;
     for (let outer = it.element; it.box && outer; outer = outer.parentElement) {
         const style = getComputedStyle(outer), edge = outer.getBoundingClientRect(), box = it.box;

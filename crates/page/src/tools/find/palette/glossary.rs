@@ -1,5 +1,6 @@
 //! Palette items that explain a word of the course's glossary.
 
+use crate::lesson::html::plain_text;
 use crate::model::action::{Action, PageAction};
 use crate::model::lesson::LoadState;
 use crate::model::page::Page;
@@ -18,13 +19,4 @@ pub(super) fn all(page: &Page) -> Vec<Item> {
         Item::new(phrase!("message.group_help").text(), name, text, define)
     };
     glossary.values().map(item).collect()
-}
-
-/// Removes the tags from a lesson's HTML. Every `<` there begins a tag, because a literal `<` is escaped.
-fn plain_text(html: &str) -> String {
-    let text: String =
-        html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect();
-    let entities = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")];
-    let text = entities.into_iter().fold(text, |text, (entity, sign)| text.replace(entity, sign));
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -1,0 +1,40 @@
+//! The asides in a slide's footer.
+
+use yew::prelude::*;
+
+use crate::raft::log::Payload;
+use crate::ui::state::activities::lesson::slide;
+use crate::ui::state::activities::slide::SlideSubject;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::view::lesson::{self, links};
+use crate::words::language::phrase;
+
+/// Draws the footer's asides: the remark that ends a conclusion, what the step assumes, and the key to the logs.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn asides(page: &RunPage, subject: SlideSubject, send: &Callback<Msg>) -> Html {
+    let remark = page.lesson().and_then(|open| slide::split_conclusion(open)?.1);
+    let send = send.clone();
+    html! {
+        <>
+            if let Some(remark) = remark {
+                <p class="slide-aside" onclick={move |event| links::handle_click(&event, &send)}>{ lesson::prose(remark) }</p>
+            } else if let Some(assumed) = lesson::options::describe_for_footer(page) {
+                <p class="slide-aside">{ assumed }</p>
+            }
+            if subject.has_logs() && has_flags(page) {
+                <p class="slide-key">
+                    <svg viewBox="-12 -12 24 24" aria-hidden="true"><path d="M-7 10v-20l16 5-14 6v9z" /></svg>
+                    { phrase!("log.line.noop").text() }
+                </p>
+            }
+        </>
+    }
+}
+
+/// Returns whether a log has a new leader's empty entry. The empty entries of `given` stand for any command.
+fn has_flags(page: &RunPage) -> bool {
+    let mut logs = page.run.frame.cluster.machines.values().map(|machine| machine.log());
+    page.run.player.recording().setup.given.iter().all(|given| given.log.is_empty())
+        && logs.any(|log| log.iter().any(|(_, entry)| entry.payload == Payload::Noop))
+}
