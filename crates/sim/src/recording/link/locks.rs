@@ -3,7 +3,7 @@
 //! They are not a security measure: anyone can remove them from the address. The result code proves that a challenge
 //! was solved.
 
-use crate::sim::statement::Statement;
+use crate::sim::statement::{Party, Statement};
 use crate::words::language::phrase;
 
 /// Something that is locked.
@@ -47,6 +47,54 @@ impl Lock {
             Lock::Console => phrase!("message.console_closed").text(),
             Lock::Hints => phrase!("message.there_are").text(),
             Lock::Solutions => phrase!("message.there_are_no").text(),
+        }
+    }
+
+    /// Returns the lock under which a statement falls; `None` for what clients do, for time and for notes.
+    fn covering(statement: &Statement) -> Option<Lock> {
+        match statement {
+            Statement::Ask { .. }
+            | Statement::Load { .. }
+            | Statement::Timeout(Party::Client(_))
+            | Statement::Note(_) => None,
+            // Settling only some parties chooses whose messages arrive first.
+            Statement::Settle(among) => (!among.is_empty()).then_some(Lock::Faults),
+            Statement::Set(_) | Statement::Break(_) | Statement::Mend(_) => Some(Lock::Settings),
+            Statement::Kill(_)
+            | Statement::Start(_)
+            | Statement::Wipe(_)
+            | Statement::Pause(_)
+            | Statement::Resume(_)
+            | Statement::Clock(..)
+            | Statement::Disk(..)
+            | Statement::DiskFault(..)
+            | Statement::ClockJump { .. }
+            | Statement::Partition(_)
+            | Statement::Cut(_)
+            | Statement::Heal(_)
+            | Statement::Link(..)
+            | Statement::Flap(..)
+            | Statement::FlapOff(_)
+            | Statement::RollingRestart(_)
+            | Statement::RandomFaults(_)
+            | Statement::Timeout(Party::Server(_))
+            | Statement::Beat(_)
+            | Statement::Sync(_)
+            | Statement::Transfer { .. }
+            | Statement::Add { .. }
+            | Statement::Promote { .. }
+            | Statement::Demote { .. }
+            | Statement::Remove { .. }
+            | Statement::Reconfigure { .. }
+            | Statement::Snapshot(_)
+            | Statement::Hold(_)
+            | Statement::Release(_)
+            | Statement::Drop(_)
+            | Statement::Deliver(_)
+            | Statement::Delay(..)
+            | Statement::Duplicate(_)
+            | Statement::Send(_)
+            | Statement::Real(_) => Some(Lock::Faults),
         }
     }
 }
@@ -101,22 +149,9 @@ impl Locks {
         (locks.with(Lock::Hints).with(Lock::Solutions), Some(unknown.unwrap_or_default().into()))
     }
 
-    /// Explains all locks in one sentence, or returns `None` if there are none.
-    pub fn sentence(self) -> Option<String> {
-        let text: Vec<&str> = self.all().map(Lock::sentence).collect();
-        (!text.is_empty()).then(|| format!("This is an assignment: {}.", text.join(", ")))
-    }
-
     /// Returns the lock that forbids a statement, if any.
     pub fn lock_forbidding(self, statement: &Statement) -> Option<Lock> {
-        let text = statement.to_string();
-        let word = text.split(' ').next().unwrap_or_default();
-        let lock = match statement {
-            Statement::Ask { .. } | Statement::Note(_) => return None,
-            _ if ["set", "break", "mend"].contains(&word) => Lock::Settings,
-            _ => Lock::Faults,
-        };
-        self.has(lock).then_some(lock)
+        Lock::covering(statement).filter(|lock| self.has(*lock))
     }
 
     fn all(self) -> impl Iterator<Item = Lock> {
@@ -135,7 +170,6 @@ mod tests {
             assert_eq!(Locks::read(&Locks(mask).print()), Locks(mask));
         }
         assert_eq!(Locks::read("settings,magic,"), Locks::default().with(Lock::Settings));
-        assert_eq!(Locks::default().sentence(), None);
     }
 
     #[test]
@@ -153,7 +187,11 @@ mod tests {
         check("faults", "kill S1", Some(Lock::Faults));
         check("faults", "cut S1 -> S2", Some(Lock::Faults));
         check("faults", "set latency=5..5ms", None);
-        check("faults,settings", "SET x 1", None);
+        for line in ["SET x 1", "load c2", "load c2 off", "timeout c1", "settle"] {
+            check("faults,settings", line, None);
+        }
+        check("faults", "timeout S1", Some(Lock::Faults));
+        check("faults", "settle S1 S2", Some(Lock::Faults));
         check("console,hints,solutions", "kill S1", None);
     }
 }
