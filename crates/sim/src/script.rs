@@ -35,6 +35,7 @@ mod real;
 pub mod condition;
 pub mod conversion;
 pub mod file;
+pub mod interpreter;
 pub mod run;
 pub mod session;
 

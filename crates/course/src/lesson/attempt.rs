@@ -10,17 +10,18 @@ use super::means::{Means, parse_lines};
 use super::too_late::why_too_late;
 use super::{Challenge, Goal};
 use crate::check::CheckedCluster;
-use crate::raft::Micros;
+use crate::raft::{Micros, Time};
 use crate::script::Line;
 use crate::script::condition::{Scene, StatementEffects};
+use crate::script::interpreter::{Interruption, Target, Verdict, interpret};
 use crate::script::line::Condition;
 use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Statement};
 use crate::words::language::phrase;
 
-/// The longest that the solution waits for anything, and how long the goal is awaited after it.
+/// How long the goal is awaited after the solution.
 pub(crate) const MAX_WAIT: Micros = Micros(6_000_000);
-/// The maximum number of events in one wait. It bounds the work in a cluster under load.
+/// The maximum number of events in one line. It bounds the work in a cluster under load.
 const MAX_EVENTS: usize = 4_000;
 /// The maximum number of the solution's lines from which it is resumed.
 const MAX_RESUMPTIONS: usize = 16;
@@ -100,7 +101,7 @@ impl<'a> Attempt<'a> {
         for start in starts {
             let mut rest = self.clone();
             lines[start..].iter().for_each(|line| rest.play(line));
-            rest.wait(MAX_WAIT, |_| false);
+            rest.play(&Line::Run(MAX_WAIT));
             if rest.is_solved {
                 return None;
             }
@@ -113,27 +114,11 @@ impl<'a> Attempt<'a> {
 
     /// Plays a line as the page does: one that is refused or forbidden changes nothing.
     pub fn play(&mut self, line: &Line) {
-        match line {
-            _ if self.is_solved => {}
-            Line::Act(statement) => self.act(statement),
-            Line::Run(span) => self.wait(*span, |_| false),
-            Line::RunUntil { condition, within } => {
-                self.wait(within.unwrap_or(MAX_WAIT), |attempt| attempt.holds(condition));
-            }
-            Line::Step(count) => {
-                (0..*count).take(MAX_EVENTS).for_each(|_| self.step());
-            }
-            Line::At { time, line, .. } => {
-                self.wait(Micros(time.0.saturating_sub(self.checked.cluster.now.0)), |_| false);
-                line.iter().for_each(|line| self.play(line));
-            }
-            Line::Cluster(_)
-            | Line::Seed(_)
-            | Line::Given(_)
-            | Line::Saved(_)
-            | Line::Case(_)
-            | Line::Expect(_)
-            | Line::Help(_) => {}
+        let verdict = interpret(&mut Playing { attempt: self, events_left: MAX_EVENTS }, line);
+        if let Ok(Verdict::Due(Line::Act(statement))) = verdict
+            && !self.is_solved
+        {
+            self.act(statement);
         }
     }
 
@@ -150,38 +135,61 @@ impl<'a> Attempt<'a> {
         self.check_goals();
     }
 
-    /// Lets time pass until the task is solved, `is_over` holds, or `span` has passed.
-    pub fn wait(&mut self, span: Micros, is_over: impl Fn(&Attempt) -> bool) {
-        let end = self.checked.cluster.now + span;
-        for _ in 0..MAX_EVENTS {
-            if self.is_solved || is_over(self) {
-                return;
-            }
-            if self.checked.cluster.next_at().is_none_or(|at| at > end) {
-                return self.checked.cluster.pass_to(end);
-            }
-            self.step();
-        }
-    }
-
-    fn step(&mut self) {
-        self.events.extend(self.checked.step());
-        self.check_goals();
-    }
-
     fn check_goals(&mut self) {
         let is_within_limit = self.assignment.max_actions().is_none_or(|max| self.actions <= max);
         self.is_solved |= is_within_limit && self.unmet_goal().is_none();
     }
 
     fn unmet_goal(&self) -> Option<&Goal> {
-        self.assignment.goals.iter().find(|goal| !self.holds(&goal.condition))
+        self.assignment.goals.iter().find(|goal| self.check(&goal.condition).is_err())
     }
 
-    fn holds(&self, condition: &Condition) -> bool {
+    fn check(&self, condition: &Condition) -> Result<(), String> {
         let CheckedCluster { cluster, witness } = &self.checked;
         let (violations, history, deeds) =
             (witness.violations(), witness.history(), &StatementEffects::default());
-        Scene { cluster, violations, history, deeds, asker: self.asker }.check(condition).is_ok()
+        Scene { cluster, violations, history, deeds, asker: self.asker }.check(condition)
+    }
+}
+
+/// An attempt during one line. Its time stops when the task is solved.
+struct Playing<'a, 'b> {
+    attempt: &'a mut Attempt<'b>,
+    events_left: usize,
+}
+
+impl Target for Playing<'_, '_> {
+    fn now(&self) -> Time {
+        self.attempt.checked.cluster.now
+    }
+
+    fn events_now(&self) -> u32 {
+        self.attempt.checked.cluster.events_now()
+    }
+
+    fn next_at(&self) -> Option<Time> {
+        self.attempt.checked.cluster.next_at()
+    }
+
+    fn step(&mut self) -> Result<bool, Interruption> {
+        if self.attempt.is_solved || self.events_left == 0 {
+            return Err(Interruption::Paused);
+        }
+        self.events_left -= 1;
+        let event = self.attempt.checked.step();
+        let has_played = event.is_some();
+        self.attempt.events.extend(event);
+        self.attempt.check_goals();
+        Ok(has_played)
+    }
+
+    fn pass_to(&mut self, time: Time) {
+        if !self.attempt.is_solved {
+            self.attempt.checked.cluster.pass_to(time);
+        }
+    }
+
+    fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption> {
+        Ok(self.attempt.check(condition).err())
     }
 }

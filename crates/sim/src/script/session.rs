@@ -2,13 +2,12 @@
 //!
 //! The cluster is built when the first line needs it. The caller sees each event through a callback.
 
-mod parts;
 mod refusal;
 mod time;
 
 use super::command_line::CommandLine;
 use super::condition::{Scene, StatementEffects};
-use super::line::{Condition, DEFAULT_TIME_LIMIT, Line};
+use super::line::{Condition, Line};
 use super::names::Names;
 use crate::check::{CheckedCluster, MAX_SETTLE_STEPS};
 use crate::raft::rules::Rules;
@@ -17,8 +16,8 @@ use crate::sim::event::Event;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{ClientId, Given, Party, Refused, Setup, Statement};
 
-pub use parts::LineProgress;
 pub use refusal::LineRefusal;
+pub use time::LineProgress;
 
 /// A run in progress.
 #[derive(Clone, Debug, Default)]
@@ -155,23 +154,6 @@ impl Session {
         }
     }
 
-    fn finish_line(
-        &mut self,
-        line: &Line,
-        acts: &mut Vec<Timed>,
-        observer: &mut EventCallback,
-    ) -> LineResult {
-        let result = match line {
-            Line::Expect(condition) => self.expect(condition),
-            Line::At { time, nth, line: Some(inner) } => self.at(*time, *nth, inner, acts, observer),
-            _ => self.execute(line, acts, observer),
-        };
-        if let LineResult::Refused(why) = &result {
-            self.deeds.refused = Some(why.to_string());
-        }
-        result
-    }
-
     /// Like [`Session::record`], and subtracts the line's events from a budget. The line fails once that is used up.
     pub fn record_within(
         &mut self,
@@ -191,16 +173,11 @@ impl Session {
         if self.checked().cluster.events_left == 0 { Err("it takes too many events".into()) } else { Ok(()) }
     }
 
+    /// Runs a line that the interpreter leaves to its caller.
     fn execute(&mut self, line: &Line, acts: &mut Vec<Timed>, observer: &mut EventCallback) -> LineResult {
         match line {
             Line::Act(statement) if !self.has_begun() => self.set_up(statement),
             Line::Act(statement) => self.act_and_record(statement, acts, observer),
-            Line::Run(span) => time::line_result(self.run_to(self.now() + *span, observer)),
-            Line::RunUntil { condition, within } => {
-                self.run_until(condition, within.unwrap_or(DEFAULT_TIME_LIMIT), observer)
-            }
-            Line::Step(count) => self.step(*count, observer),
-            Line::At { time, nth, .. } => self.advance_to(*time, *nth, observer),
             _ if self.has_begun() => LineResult::Refused(LineRefusal::LateSetUp),
             Line::Cluster(servers) => {
                 self.setup.servers = *servers;
@@ -219,7 +196,10 @@ impl Session {
                 self.setup.saved.push(saved.clone());
                 LineResult::Done
             }
-            Line::Case(_) | Line::Help(_) | Line::Expect(_) => LineResult::Done,
+            Line::Case(_) | Line::Help(_) => LineResult::Done,
+            Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { .. } | Line::Expect(_) => {
+                unreachable!("the interpreter runs {line}")
+            }
         }
     }
 
@@ -252,7 +232,8 @@ impl Session {
         within: Micros,
         observer: &mut EventCallback,
     ) -> LineResult {
-        self.run_until(condition, within, observer)
+        let line = Line::RunUntil { condition: condition.clone(), within: Some(within) };
+        self.finish_line(&line, &mut Vec::new(), observer)
     }
 
     /// Returns the state on which conditions are evaluated.
@@ -285,7 +266,7 @@ impl Session {
     }
 }
 
-// Set-up, statements and expectations.
+// Set-up and statements.
 impl Session {
     /// Applies settings or rules to the set-up.
     fn set_up(&mut self, statement: &Statement) -> LineResult {
@@ -365,18 +346,6 @@ impl Session {
             }
         }
         LineResult::Done
-    }
-
-    fn expect(&mut self, condition: &Condition) -> LineResult {
-        match self.scene().check(condition) {
-            Ok(()) => {
-                let of_violation =
-                    matches!(condition.claim, super::line::Claim::Violated(_)) && !condition.negated;
-                self.violations_expected += usize::from(of_violation);
-                LineResult::Held
-            }
-            Err(found) => LineResult::Failed(found),
-        }
     }
 
     fn observe(&mut self, event: &Event, observer: &mut EventCallback) {

@@ -9,8 +9,10 @@ use super::word::PromptCommand;
 use super::{Flow, Interpreter, PROMPT, PROMPT_HELP, keep};
 use crate::cli::Repl;
 use crate::cli::output::Output;
+use crate::raft::Time;
 use crate::recording::Recording;
-use crate::script::line::{Condition, DEFAULT_TIME_LIMIT, Line};
+use crate::script::interpreter::{Interruption, Target, Verdict, interpret};
+use crate::script::line::{Condition, Line};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{KnownNames, Script, help};
 use crate::service::access::Secret;
@@ -84,21 +86,16 @@ impl Remote {
         match line {
             Line::Help(None) => Ok(format!("{}\n\n{PROMPT_HELP}\n\n{REAL_HELP}", help(None)?)),
             Line::Help(topic) => help(topic.as_deref()),
-            Line::Run(span) => {
-                thread::sleep(Duration::from_micros(span.0));
-                Ok(String::new())
-            }
+            Line::Run(_) => self.run_in_real_time(line).map(|()| String::new()),
             // The replay may not have reached this prompt's answer yet, or may end with another client's.
             Line::Expect(condition) => {
                 match self.latest.as_ref().and_then(|it| Some((it.check(condition)?, it))) {
                     Some((true, _)) => Ok(HOLDS.into()),
                     Some((false, answer)) => Err(format!("does not hold: the answer is {}", answer.printed)),
-                    None => self.check(condition, Duration::ZERO),
+                    None => self.run_in_real_time(line).map(|()| HOLDS.into()),
                 }
             }
-            Line::RunUntil { condition, within } => {
-                self.check(condition, Duration::from_micros(within.unwrap_or(DEFAULT_TIME_LIMIT).0))
-            }
+            Line::RunUntil { .. } => self.run_in_real_time(line).map(|()| HOLDS.into()),
             line => {
                 let request = Request::of(line, text);
                 self.latest.take_if(|_| request.is_some());
@@ -143,22 +140,14 @@ impl Remote {
         Ok(String::from_utf8_lossy(&self.client.get(&address, "/run", LONG_TIMEOUT)?).into())
     }
 
-    /// Checks a condition in the replay, again and again until it holds or the time is up.
-    fn check(&mut self, condition: &Condition, within: Duration) -> Result<String, String> {
-        let began = Instant::now();
-        loop {
-            let text = self.download()?;
-            // A comment after the first line says why the replay doesn't reach the present.
-            if let Some(remark) = text.lines().skip(1).find_map(|line| line.strip_prefix("# ")) {
-                return Err(format!("This can't be checked. {remark}"));
-            }
-            let script = Script::parse(&text).map_err(|errors| errors.explain("/run"))?;
-            let (session, _) = run_case(&script, &script.cases[0], &mut Report::default(), &mut NoObserver);
-            match session.scene().check(condition) {
-                Ok(()) => return Ok(HOLDS.into()),
-                Err(found) if began.elapsed() >= within => return Err(format!("does not hold: {found}")),
-                Err(_) => {}
-            }
+    /// Runs a line that waits, or that checks a condition.
+    fn run_in_real_time(&mut self, line: &Line) -> Result<(), String> {
+        match interpret(&mut RealTime { remote: self, began: Instant::now() }, line) {
+            Ok(Verdict::Passed | Verdict::Held(_)) => Ok(()),
+            Ok(Verdict::NotHeld(found) | Verdict::Late(found)) => Err(format!("does not hold: {found}")),
+            Ok(Verdict::Refused(why)) => Err(why.to_string()),
+            Err(Interruption::Failed(why)) => Err(why),
+            Ok(Verdict::Due(_)) | Err(Interruption::Paused) => unreachable!("the servers run {line}"),
         }
     }
 
@@ -192,6 +181,51 @@ impl Remote {
         let (Ok(text) | Err(text)) = &result;
         self.print(text);
         if result.is_ok() { Flow::Continue } else { Flow::Failed }
+    }
+}
+
+/// Real servers during one line. They play their events by themselves, so something new may have happened at any time.
+struct RealTime<'a> {
+    remote: &'a mut Remote,
+    began: Instant,
+}
+
+impl Target for RealTime<'_> {
+    fn now(&self) -> Time {
+        Time(self.began.elapsed().as_micros() as u64)
+    }
+
+    fn events_now(&self) -> u32 {
+        0
+    }
+
+    fn next_at(&self) -> Option<Time> {
+        Some(self.now())
+    }
+
+    fn step(&mut self) -> Result<bool, Interruption> {
+        Ok(true)
+    }
+
+    fn pass_to(&mut self, time: Time) {
+        thread::sleep(Duration::from_micros(time.0).saturating_sub(self.began.elapsed()));
+    }
+
+    fn run_to(&mut self, time: Time) -> Result<(), Interruption> {
+        self.pass_to(time);
+        Ok(())
+    }
+
+    /// Checks a condition in the replay of the servers' run.
+    fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption> {
+        let text = self.remote.download().map_err(Interruption::Failed)?;
+        // A comment after the first line says why the replay doesn't reach the present.
+        if let Some(remark) = text.lines().skip(1).find_map(|line| line.strip_prefix("# ")) {
+            return Err(Interruption::Failed(format!("This can't be checked. {remark}")));
+        }
+        let script = Script::parse(&text).map_err(|errors| Interruption::Failed(errors.explain("/run")))?;
+        let (session, _) = run_case(&script, &script.cases[0], &mut Report::default(), &mut NoObserver);
+        Ok(session.scene().check(condition).err())
     }
 }
 

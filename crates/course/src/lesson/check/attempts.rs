@@ -93,7 +93,7 @@ impl Attempts {
             for line in lines_of(next, &attempt, task) {
                 attempt.play(&line);
                 if watches && matches!(line, Line::Act(_)) {
-                    attempt.wait(WATCHING, |_| false);
+                    attempt.play(&Line::Run(WATCHING));
                 }
                 done.push(format!("`{line}`"));
             }

@@ -1,21 +1,89 @@
-//! Advances a session to a time, by a number of events, or until a condition holds.
+//! Lets the interpreter advance a session: at once, or in parts, so that the page can draw between them.
 
-use super::{EventCallback, LineRefusal, LineResult, Session, Timed};
+use super::{EventCallback, LineResult, Session, Timed};
 use crate::raft::{Micros, Time};
-use crate::script::line::{Condition, Line};
+use crate::script::interpreter::{Interruption, Target, Verdict, interpret};
+use crate::script::line::{Claim, Condition, DEFAULT_TIME_LIMIT, Line};
 use crate::words::format_time;
 
 /// Maximum number of events in one microsecond, as a guard against endless loops.
 const MAX_EVENTS_AT_ONCE: u32 = 100_000;
 
+/// How far a line has come.
+#[derive(Clone, Debug)]
+pub enum LineProgress {
+    Finished(LineResult),
+    /// More time has to pass. Give this rest of the line to [`Session::continue_line`].
+    Unfinished(Box<Line>),
+}
+
+/// A session during one part of a line.
+struct Part<'a, 'b> {
+    session: &'a mut Session,
+    observer: &'a mut EventCallback<'b>,
+    events_left: u64,
+}
+
 impl Session {
-    /// Plays everything up to this time, and advances the clock to it. Fails if time stops advancing.
-    pub(super) fn run_to(&mut self, to: Time, observer: &mut EventCallback) -> Result<(), String> {
-        while self.checked().cluster.next_at().is_some_and(|at| at <= to) {
-            self.step_once(observer)?;
+    /// Like [`Session::record`], but stops if the line takes more than `max_events`.
+    pub fn begin_line(&mut self, line: &Line, acts: &mut Vec<Timed>, max_events: u64) -> LineProgress {
+        self.start_line(line);
+        self.continue_line(line.clone(), acts, max_events)
+    }
+
+    /// Runs the next part of an unfinished line. The parts together do what the whole line does.
+    pub fn continue_line(&mut self, mut rest: Line, acts: &mut Vec<Timed>, max_events: u64) -> LineProgress {
+        let began = self.now();
+        if let Some(result) = self.run_part(&rest, acts, &mut |_, _| {}, max_events) {
+            return LineProgress::Finished(result);
         }
-        self.checked_mut().cluster.pass_to(to);
-        Ok(())
+        let shorten = |span: Micros| Micros(span.0 - (self.now().0 - began.0));
+        if let Line::Run(span) = &mut rest {
+            *span = shorten(*span);
+        } else if let Line::RunUntil { within, .. } = &mut rest {
+            *within = Some(shorten(within.unwrap_or(DEFAULT_TIME_LIMIT)));
+        } else if let Line::Step(count) = &mut rest {
+            *count -= max_events;
+        }
+        LineProgress::Unfinished(Box::new(rest))
+    }
+
+    pub(super) fn finish_line(
+        &mut self,
+        line: &Line,
+        acts: &mut Vec<Timed>,
+        observer: &mut EventCallback,
+    ) -> LineResult {
+        self.run_part(line, acts, observer, u64::MAX).expect("there is no limit")
+    }
+
+    /// Runs a line. Returns `None` if it hasn't ended after `max_events`.
+    fn run_part(
+        &mut self,
+        line: &Line,
+        acts: &mut Vec<Timed>,
+        observer: &mut EventCallback,
+        max_events: u64,
+    ) -> Option<LineResult> {
+        let verdict = interpret(&mut Part { session: self, observer, events_left: max_events }, line);
+        let result = match verdict {
+            Ok(Verdict::Passed) => LineResult::Done,
+            Ok(Verdict::Due(line)) => self.execute(line, acts, observer),
+            Ok(Verdict::Held(Condition { claim, negated })) => {
+                self.violations_expected += usize::from(matches!(claim, Claim::Violated(_)) && !negated);
+                LineResult::Held
+            }
+            Ok(Verdict::Late(found)) => {
+                LineResult::Failed(format!("{found}, until {}", format_time(self.now())))
+            }
+            Ok(Verdict::Refused(why)) => LineResult::Refused(why),
+            Ok(Verdict::NotHeld(why)) | Err(Interruption::Failed(why)) => LineResult::Failed(why),
+            Err(Interruption::Paused) => return None,
+        };
+        if let LineResult::Refused(why) = &result {
+            self.deeds.refused = Some(why.to_string());
+        }
+        Some(result)
     }
 
     /// Plays the next event. Returns false if there is none.
@@ -34,86 +102,34 @@ impl Session {
         }
         Ok(event.is_some())
     }
-
-    pub(super) fn step(&mut self, count: u64, observer: &mut EventCallback) -> LineResult {
-        for done in 0..count {
-            match self.step_once(observer) {
-                Ok(true) => {}
-                Ok(false) if done == 0 => return LineResult::Refused(LineRefusal::NothingDue),
-                Ok(false) => return LineResult::Done,
-                Err(why) => return LineResult::Failed(why),
-            }
-        }
-        LineResult::Done
-    }
-
-    pub(super) fn run_until(
-        &mut self,
-        condition: &Condition,
-        within: Micros,
-        observer: &mut EventCallback,
-    ) -> LineResult {
-        let end = self.now() + within;
-        loop {
-            let Err(found) = self.scene().check(condition) else { return LineResult::Done };
-            if self.checked().cluster.next_at().is_none_or(|at| at > end) {
-                self.checked_mut().cluster.pass_to(end);
-                return LineResult::Failed(format!("{found}, until {}", format_time(end)));
-            }
-            if let Err(why) = self.step_once(observer) {
-                return LineResult::Failed(why);
-            }
-        }
-    }
-
-    /// Advances to a time, or to just after the `nth` event at that time.
-    pub(super) fn advance_to(
-        &mut self,
-        time: Time,
-        nth: Option<u32>,
-        observer: &mut EventCallback,
-    ) -> LineResult {
-        if time < self.now() {
-            return LineResult::Refused(LineRefusal::Past { now: self.now() });
-        }
-        let Some(nth) = nth else { return line_result(self.run_to(time, observer)) };
-        while self.checked().cluster.next_at().is_some_and(|at| at < time) {
-            if let Err(why) = self.step_once(observer) {
-                return LineResult::Failed(why);
-            }
-        }
-        self.checked_mut().cluster.pass_to(time);
-        loop {
-            let cluster = &self.checked().cluster;
-            match (cluster.events_now(), cluster.next_at()) {
-                (happened, _) if happened == nth => return LineResult::Done,
-                (happened, Some(at)) if happened < nth && at == time => {}
-                (happened, _) => {
-                    return LineResult::Refused(LineRefusal::EventCount { time, happened, asked: nth });
-                }
-            }
-            if let Err(why) = self.step_once(observer) {
-                return LineResult::Failed(why);
-            }
-        }
-    }
-
-    pub(super) fn at(
-        &mut self,
-        time: Time,
-        nth: Option<u32>,
-        inner: &Line,
-        acts: &mut Vec<Timed>,
-        observer: &mut EventCallback,
-    ) -> LineResult {
-        match self.advance_to(time, nth, observer) {
-            LineResult::Done => self.finish_line(inner, acts, observer),
-            early => early,
-        }
-    }
 }
 
-/// Converts the result of advancing time to the result of a line.
-pub(super) fn line_result(done: Result<(), String>) -> LineResult {
-    done.map_or_else(LineResult::Failed, |()| LineResult::Done)
+impl Target for Part<'_, '_> {
+    fn now(&self) -> Time {
+        self.session.now()
+    }
+
+    fn events_now(&self) -> u32 {
+        self.session.checked().cluster.events_now()
+    }
+
+    fn next_at(&self) -> Option<Time> {
+        self.session.checked().cluster.next_at()
+    }
+
+    fn step(&mut self) -> Result<bool, Interruption> {
+        if self.events_left == 0 && self.next_at().is_some() {
+            return Err(Interruption::Paused);
+        }
+        self.events_left = self.events_left.saturating_sub(1);
+        self.session.step_once(self.observer).map_err(Interruption::Failed)
+    }
+
+    fn pass_to(&mut self, time: Time) {
+        self.session.checked_mut().cluster.pass_to(time);
+    }
+
+    fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption> {
+        Ok(self.session.scene().check(condition).err())
+    }
 }
