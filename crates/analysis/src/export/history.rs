@@ -8,15 +8,16 @@ mod values;
 mod write;
 
 pub use read::read;
-pub(crate) use read::read_within;
+#[doc(hidden)]
+pub use read::read_within;
 pub use write::write;
 
 use crate::check::history::History;
 
-/// The first version of the format, whose commands have the [old meanings](crate::script::meanings).
-const VERSION: u64 = 1;
-/// The version of a file in which a `CAS` guards a `MULTI`. Other files keep version 1, so that older programs read them.
-const GUARDED_VERSION: u64 = 2;
+/// The version of the format that is written.
+const VERSION: u64 = 2;
+/// The first version, which is only read. Its commands have the [old meanings](crate::script::meanings).
+const OLD_VERSION: u64 = 1;
 
 /// The JSON key of the version, which identifies the format.
 pub const MARK: &str = "raftarium-history";

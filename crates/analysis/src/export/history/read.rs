@@ -10,7 +10,7 @@ use super::values::{
     as_array, as_number, as_object, as_pair, field, number_field, parse_bytes, parse_operation,
     parse_outcome, parse_read_mode, parse_stored_key,
 };
-use super::{GUARDED_VERSION, MARK, RunHistory, VERSION};
+use super::{MARK, OLD_VERSION, RunHistory, VERSION};
 use crate::check::changes::Change;
 use crate::check::history::{Beginning, History, Moment, Step};
 use crate::raft::Time;
@@ -30,17 +30,17 @@ pub fn read(text: &str) -> Result<Vec<RunHistory>, String> {
 ///
 /// # Errors
 /// As [`read`].
-pub(crate) fn read_within(text: &str, steps: usize) -> Result<Vec<RunHistory>, String> {
+pub fn read_within(text: &str, steps: usize) -> Result<Vec<RunHistory>, String> {
     let value: Value = serde_json::from_str(text).map_err(|error| format!("is no JSON: {error}"))?;
     let file =
         value.as_object().ok_or_else(|| format!("is not a history: expected {{\"{MARK}\":{VERSION},…}}"))?;
     let meanings = match file.get(MARK).map(Value::as_u64) {
         None => return Err(format!("is JSON, but no history: it has no \"{MARK}\"")),
-        Some(Some(VERSION)) => Meanings::Old,
-        Some(Some(GUARDED_VERSION)) => Meanings::Current,
+        Some(Some(OLD_VERSION)) => Meanings::Old,
+        Some(Some(VERSION)) => Meanings::Current,
         Some(_) => {
             return Err(format!(
-                "is a history of version {}, and only {VERSION} and {GUARDED_VERSION} are known",
+                "is a history of version {}, and only {OLD_VERSION} and {VERSION} are known",
                 file[MARK]
             ));
         }

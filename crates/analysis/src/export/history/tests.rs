@@ -93,7 +93,7 @@ fn the_version_says_whether_a_cas_guards_its_multi() {
         );
         let parsed = read(&text).unwrap().remove(0);
         let written = write([(None, &parsed.history)]);
-        assert!(written.starts_with(&format!("{{\"{MARK}\":{version},")), "{written}");
+        assert!(written.starts_with(&format!("{{\"{MARK}\":2,")), "{written}");
         for run in [parsed, read(&written).unwrap().remove(0)] {
             assert_eq!(
                 run.history.verdict_now() == Verdict::Linearizable,
@@ -109,7 +109,7 @@ fn invalid_files_get_clear_errors() {
     let check = |text: &str, expected: &str| assert_eq!(read(text).unwrap_err(), expected, "{text}");
     let steps = |steps: &str| format!(r#"{{"{MARK}":1,"runs":[{{"revisions":true,"steps":[{steps}]}}]}}"#);
     check("{", "is no JSON: EOF while parsing an object at line 1 column 1");
-    check("[]", "is not a history: expected {\"raftarium-history\":1,…}");
+    check("[]", "is not a history: expected {\"raftarium-history\":2,…}");
     check("{}", "is JSON, but no history: it has no \"raftarium-history\"");
     check(r#"{"raftarium-history":3}"#, "is a history of version 3, and only 1 and 2 are known");
     check(r#"{"raftarium-history":1}"#, "expected \"runs\"");

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{GUARDED_VERSION, MARK, VERSION};
+use super::{MARK, VERSION};
 use crate::check::history::{Beginning, History, Moment, Step};
 use crate::check::model::StoredKey;
 use crate::sim::event::Outcome;
@@ -12,16 +12,8 @@ use crate::store::{self, Command, Contents, Response, WatchTarget};
 
 /// Formats the histories of several runs, one step per line.
 pub fn write<'a>(runs: impl IntoIterator<Item = (Option<&'a str>, &'a History)>) -> String {
-    let runs = Vec::from_iter(runs);
-    let version = if runs.iter().any(|(_, history)| has_guard(history)) { GUARDED_VERSION } else { VERSION };
     let runs: Vec<String> = runs.into_iter().map(|(name, history)| format_run(name, history)).collect();
-    format!("{{\"{MARK}\":{version},\"runs\":[\n{}\n]}}\n", runs.join(",\n"))
-}
-
-fn has_guard(history: &History) -> bool {
-    let Beginning { happened, may_happen } = history.beginning();
-    let begins_guard = |moment: &Moment| matches!(&moment.step, Step::Begins { operation, .. } if operation.command.is_guarded());
-    happened.iter().chain(may_happen).any(Command::is_guarded) || history.moments().any(begins_guard)
+    format!("{{\"{MARK}\":{VERSION},\"runs\":[\n{}\n]}}\n", runs.join(",\n"))
 }
 
 fn format_run(name: Option<&str>, history: &History) -> String {
