@@ -2,7 +2,7 @@
 
 use std::env;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 use std::process::Command;
 use std::time::SystemTime;
 
@@ -25,16 +25,8 @@ const RENDERED_FOLDER: &str = "target/lessons";
 /// A file that is as old as the start of the last successful rendering. So a source that changed meanwhile is newer.
 const RENDERED_STAMP: &str = "target/lessons.stamp";
 
-/// The folders and files whose changes make a development build render the lessons again.
-const LESSON_SOURCES: [&str; 7] = [
-    "lessons",
-    "docs",
-    "crates/course/src/lesson",
-    "crates/renderer",
-    "styles/fonts.css",
-    "styles/plain.css",
-    "styles/tokens.css",
-];
+/// The folder that the renderer reads when it runs.
+const LESSONS_FOLDER: &str = "lessons";
 
 /// The English phrases. The renderer has them compiled in, for the plain pages and to check translations.
 const PHRASES_FOLDER: &str = "crates/sim/src/words/languages";
@@ -69,7 +61,7 @@ pub fn build(profile: Profile) -> Outcome {
 }
 
 /// Renders the lessons into Trunk's staging folder, or else into `dist/`. Debug builds reuse the output until a lesson
-/// changes, which avoids a native build after each edit.
+/// or the renderer's code changes, which avoids a native build after each edit of the page.
 pub fn render_lessons() -> Outcome {
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
         println!(
@@ -84,7 +76,7 @@ pub fn render_lessons() -> Outcome {
 
 /// Plays all lessons. It uses the small renderer, which compiles much faster than the command line.
 pub(crate) fn check_lessons() -> Outcome {
-    let checked = run(build_tool("lessons")?.args(["--check", "lessons"]));
+    let checked = run(build_tool("lessons")?.args(["--check", LESSONS_FOLDER]));
     checked.map_err(|why| {
         format!("{why}. Correct the errors above; docs/lessons.md describes the format of lessons")
     })
@@ -93,23 +85,60 @@ pub(crate) fn check_lessons() -> Outcome {
 fn render_lessons_into(page: &Path, renewal: Renewal) -> Outcome {
     let rendered = root().join(RENDERED_FOLDER);
     let stamp = root().join(RENDERED_STAMP);
-    let has_changed = |source: &str| latest_change(&root().join(source)) >= latest_change(&stamp);
-    let is_due = match renewal {
-        Renewal::Always => true,
-        Renewal::IfChanged => LESSON_SOURCES.into_iter().chain([PHRASES_FOLDER]).any(has_changed),
-        Renewal::IfMoreThanLabelsChanged => LESSON_SOURCES.into_iter().any(has_changed),
-    };
-    if is_due || !rendered.is_dir() {
+    let sources = list_lesson_sources(&read_renderer_dep_info());
+    if is_rendering_due(renewal, sources, latest_change(&stamp)) || !rendered.is_dir() {
         let start = SystemTime::now();
         println!("xtask: Rendering the lessons ({LESSONS_TIME})");
         let mut renderer = build_tool("lessons")?;
         let _ = fs::remove_file(&stamp);
         let _ = fs::remove_dir_all(&rendered);
-        run(renderer.arg("lessons").arg(&rendered))?;
+        run(renderer.arg(LESSONS_FOLDER).arg(&rendered))?;
         let stamped = fs::File::create(&stamp).and_then(|file| file.set_modified(start));
         stamped.map_err(|error| format!("{RENDERED_STAMP}: {error}"))?;
     }
     copy(&rendered, &page.join("lessons"))
+}
+
+/// Returns cargo's list of the files from which it last compiled the renderer, or an empty text if there is none.
+fn read_renderer_dep_info() -> String {
+    fs::read_to_string(xtask::target_folder().join(TOOLS_PROFILE).join("lessons.d")).unwrap_or_default()
+}
+
+/// Returns all that the rendered lessons depend on, or `None` if the dep-info isn't that of this checkout's renderer.
+///
+/// Dep-info has the form `PROGRAM: FILE FILE …`. It lists the code of all our crates in the program, and each included file.
+fn list_lesson_sources(dep_info: &str) -> Option<Vec<PathBuf>> {
+    let (_, files) = dep_info.lines().next()?.split_once(": ")?;
+    let mut sources = vec![root().join(LESSONS_FOLDER), root().join("Cargo.lock")];
+    // A backslash before a space makes the space part of a name.
+    for file in files.replace("\\ ", "\0").split(' ') {
+        sources.push(without_detours(&root().join(file.replace('\0', " "))));
+    }
+    sources.iter().all(|source| source.starts_with(root())).then_some(sources)
+}
+
+/// Turns `a/b/../c` into `a/c`.
+fn without_detours(path: &Path) -> PathBuf {
+    let mut direct = PathBuf::new();
+    for component in path.components() {
+        match component {
+            Component::ParentDir => _ = direct.pop(),
+            other => direct.push(other),
+        }
+    }
+    direct
+}
+
+fn is_rendering_due(renewal: Renewal, sources: Option<Vec<PathBuf>>, rendered_at: SystemTime) -> bool {
+    let Some(sources) = sources else { return true };
+    let mut changed = sources.iter().filter(|source| latest_change(source) >= rendered_at);
+    match renewal {
+        Renewal::Always => true,
+        Renewal::IfChanged => changed.next().is_some(),
+        Renewal::IfMoreThanLabelsChanged => {
+            changed.any(|source| !source.starts_with(root().join(PHRASES_FOLDER)))
+        }
+    }
 }
 
 /// Returns the latest modification time in a folder, or the epoch if it is missing.
@@ -215,7 +244,7 @@ pub(crate) fn build_tool(name: &str) -> Outcome<Command> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
+    use std::time::Duration;
 
     use super::*;
 
@@ -259,16 +288,25 @@ mod tests {
     }
 
     #[test]
-    fn all_sources_of_the_lessons_exist() {
-        let mut sources = LESSON_SOURCES.into_iter().chain([PHRASES_FOLDER]);
-        assert_eq!(sources.find(|source| !root().join(source).exists()), None);
+    fn the_lessons_depend_on_every_file_of_the_renderer() {
+        let sources =
+            list_lesson_sources("target/lessons: crates/a/src/../../../styles/my\\ own.css crates/b.rs\n");
+        let expected = ["lessons", "Cargo.lock", "styles/my own.css", "crates/b.rs"];
+        assert_eq!(sources.unwrap(), expected.map(|name| root().join(name)));
+        assert_eq!(list_lesson_sources(""), None);
+        assert_eq!(list_lesson_sources("target/lessons: ../original/crates/b.rs"), None);
     }
 
     #[test]
-    fn the_stylesheets_of_the_plain_lessons_are_among_their_sources() {
-        let code = fs::read_to_string(root().join("crates/renderer/src/page.rs")).unwrap();
-        let included = code.split('"').filter_map(|text| text.strip_prefix("../../../"));
-        let listed = LESSON_SOURCES.into_iter().filter(|source| source.starts_with("styles/"));
-        assert_eq!(BTreeSet::from_iter(included), BTreeSet::from_iter(listed));
+    fn only_a_served_page_keeps_its_lessons_after_a_change_of_labels() {
+        let is_due = |source: &str, rendered_at| {
+            [Renewal::IfChanged, Renewal::IfMoreThanLabelsChanged]
+                .map(|renewal| is_rendering_due(renewal, Some(vec![root().join(source)]), rendered_at))
+        };
+        let long_ago = SystemTime::UNIX_EPOCH + Duration::from_secs(1);
+        assert_eq!(is_due("crates/course/src/lesson.rs", long_ago), [true, true]);
+        assert_eq!(is_due(PHRASES_FOLDER, long_ago), [true, false]);
+        assert_eq!(is_due(LESSONS_FOLDER, SystemTime::now() + Duration::from_secs(60)), [false, false]);
+        assert!(is_rendering_due(Renewal::IfChanged, None, SystemTime::now()));
     }
 }
