@@ -1,6 +1,6 @@
 //! Random runs with every statement and setting, which must play the same natively and in a browser.
 
-use raftarium_analysis::fuzz::{FuzzRun, Plan};
+use raftarium_judge::fuzz::{FuzzRun, Plan};
 
 /// The result of [`digest`]. It changes with the core and the generator; a failing test prints the new value.
 pub const EXPECTED: u64 = 2_805_931_919_333_285_591;

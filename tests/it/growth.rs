@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use raftarium_analysis::histories::judge_text;
+use raftarium_judge::histories::judge_text;
 use raftarium_raft::raft::Time;
 use raftarium_sim::check::Verdict;
 use raftarium_sim::recording::Player;

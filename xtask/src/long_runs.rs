@@ -32,7 +32,7 @@ enum Suite {
     /// These stay unoptimised, because compiling them with the optimiser would take longer than running them.
     Unit,
     Integration(&'static str),
-    /// The unit tests of the page and of the analysis crate, which spend most of their time in the optimised crates.
+    /// The unit tests of the page, the analysis crate and the judge, which spend most of their time in the optimised crates.
     OptimisedUnit,
 }
 
@@ -78,10 +78,11 @@ fn run_tests(tests: BTreeMap<Suite, BTreeSet<String>>, property_cases: &str) -> 
 
 impl Suite {
     /// The folders and files with native tests. The first match gives a file's suite.
-    const SOURCES: [(&str, Suite); 9] = [
+    const SOURCES: [(&str, Suite); 10] = [
         ("crates/analysis", Suite::OptimisedUnit),
         ("crates/cli/tests/it", Suite::Integration("it")),
         ("crates/cli/tests/servers", Suite::Integration("servers")),
+        ("crates/judge", Suite::OptimisedUnit),
         ("crates/page", Suite::OptimisedUnit),
         ("crates", Suite::Unit),
         ("src", Suite::OptimisedUnit),
@@ -102,6 +103,7 @@ impl Suite {
                 "-praftarium-page",
                 "-praftarium-cli",
                 "-praftarium-analysis",
+                "-praftarium-judge",
             ]),
         }
     }

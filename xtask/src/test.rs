@@ -309,7 +309,7 @@ mod tests {
     /// Returns the dependencies of each crate that does no I/O, as `cargo run` compiles them.
     fn list_deterministic_trees() -> Vec<String> {
         let all = list_packages(&["--edges=normal,build"]);
-        let crates = ["raft", "store", "sim", "analysis", "narration", "course", "node"];
+        let crates = ["raft", "store", "sim", "analysis", "judge", "narration", "course", "node"];
         let find = |name| all.split("\n\n").find(|tree| tree.starts_with(&format!("raftarium-{name} ")));
         crates.map(|name| find(name).unwrap().to_owned()).into()
     }

@@ -6,8 +6,9 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![forbid(unsafe_code)]
 
-use raftarium_analysis::{compare, export, foreign, fuzz, histories, puzzle, search};
+use raftarium_analysis::{compare, export, log_file, puzzle, search};
 use raftarium_course::lesson;
+use raftarium_judge::{foreign, fuzz, histories};
 use raftarium_narration::{chart, diagram, why};
 use raftarium_raft::raft;
 use raftarium_server as service;

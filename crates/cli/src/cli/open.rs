@@ -106,7 +106,7 @@ fn serve(arguments: &Open) -> Result<(), String> {
         println!("No browser could be started: open the address yourself.");
     }
     let find = move |path: &str| match (&log, &folder) {
-        (Some(log), _) if path == crate::foreign::SERVED_LOG_PATH => Some(log.bytes.clone().into()),
+        (Some(log), _) if path == crate::log_file::SERVED_LOG_PATH => Some(log.bytes.clone().into()),
         (_, Some(folder)) if path == FOLDER_FILE => Some(describe_folder(folder).into_bytes().into()),
         _ => find_file(path),
     };

@@ -6,7 +6,8 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use crate::cli::file;
-use crate::foreign::{SNIFFED_BYTES, join, run_of_process};
+use crate::foreign::{join, run_of_process};
+use crate::log_file::SNIFFED_BYTES;
 use crate::script::error::escaped;
 
 /// The files of one run.

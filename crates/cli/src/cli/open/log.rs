@@ -6,7 +6,8 @@ use std::path::Path;
 
 use crate::cli::file::decode;
 use crate::cli::judge::processes::Files;
-use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, SERVED_LOG_PREFIX, SNIFFED_BYTES, is_log};
+use crate::foreign::{Corrections, Run};
+use crate::log_file::{MAX_PAGE_BYTES, SERVED_LOG_PREFIX, SNIFFED_BYTES, is_log};
 use crate::script::error::escaped;
 
 pub(super) struct ServedLog {

@@ -6,22 +6,16 @@ pub(super) mod merge;
 use std::collections::BTreeMap;
 
 use super::bodies::Bodies;
-use super::json::Json;
 use super::log::{Answer, Apply, Call, CallId, Event, Log, MAX_NUMBER, Outcome, Rpc, ServerId, Step, StepId};
 use super::names::Corrections;
-use super::refusal::Refusal;
 use super::text::printable;
-use super::unpack::{Decode, is_gzip};
+use crate::log_file::json::Json;
+use crate::log_file::{EVENTS, Refusal, SNIFFED_BYTES, find_event};
 
-/// The number of bytes at the beginning of a file in which [`is_log`] looks for an event.
-pub const SNIFFED_BYTES: usize = 64 << 10;
 /// The newest version of the format.
 const FORMAT: i64 = 1;
 const MAX_SERVERS: usize = 256;
 const MAX_LINE_BYTES: usize = 16 << 20;
-
-const EVENTS: [&str; 12] =
-    ["run", "start", "crash", "link", "send", "receive", "reply", "return", "lost", "item", "apply", "end"];
 
 /// Why reading stops at a line.
 enum Stop {
@@ -81,27 +75,6 @@ pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, Refus
     bodies.drop_placeholders(&mut log.calls);
     log.has_self_votes = log.calls.iter().any(|call| call.rpc == Rpc::Vote && call.from == call.to);
     Ok(Log { text, entries: bodies.entries, matchings: bodies.matchings, ..log })
-}
-
-/// Whether a file with this name and these first bytes is meant as a message log, and not as a script.
-pub fn is_log(name: &str, head: &[u8], decode: Decode) -> bool {
-    const GO_TEST_LINES: [&str; 3] = ["=== RUN ", "--- FAIL: ", "Test ("];
-    // A script may quote such a line in a comment or a value.
-    let is_event = |line: &str| {
-        let event = find_event(line).filter(|_| line.trim_start_matches('\u{feff}').starts_with('{'));
-        event.is_some_and(|(_, json)| json.get("event").text().is_some_and(|name| EVENTS.contains(&name)))
-    };
-    // The output of a Go test gets the reader's advice, not the complaints of the script parser.
-    let is_meant = |line: &str| is_event(line) || GO_TEST_LINES.iter().any(|start| line.starts_with(start));
-    name.ends_with(".jsonl") || is_gzip(head) || decode(head).0.lines().any(is_meant)
-}
-
-/// Returns the event in a line and where it begins. Other output may be before and after it.
-pub(super) fn find_event(line: &str) -> Option<(usize, Json<'_>)> {
-    const MAX_TRIES: usize = 4;
-    let is_event = |json: &Json| json.get("event").text().is_some();
-    let starts = line.match_indices('{').filter(|(at, _)| line[at + 1..].trim_start().starts_with('"'));
-    starts.take(MAX_TRIES).find_map(|(at, _)| Some((at, Json::parse(&line[at..]).filter(is_event)?)))
 }
 
 /// Returns the key of an event's `id`.

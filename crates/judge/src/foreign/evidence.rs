@@ -1,8 +1,8 @@
 //! Describes a line of a log in the author's own names and numbers.
 
-use super::json::Json;
 use super::log::{Event, Log, Outcome, StepId};
 use super::text::{printable, shorten};
+use crate::log_file::json::Json;
 
 const MAX_BODY_CHARACTERS: usize = 300;
 

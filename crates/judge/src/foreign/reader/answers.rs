@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{Reader, Stop, call_key};
-use crate::foreign::json::Json;
 use crate::foreign::log::{Answer, Call, CallId, Event, ServerId};
 use crate::foreign::names::{is_about_votes, plain};
 use crate::foreign::text::printable;
+use crate::log_file::json::Json;
 
 #[derive(Default)]
 pub(super) struct Answers {

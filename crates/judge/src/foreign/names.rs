@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::json::{Fields, Json};
 use super::log::Rpc;
 use super::text::printable;
+use crate::log_file::json::{Fields, Json};
 
 /// Something with fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,8 +6,9 @@ use std::io::Read;
 use flate2::read::MultiGzDecoder;
 
 use super::log::{Call, Event, Log, Rpc, ServerId, StepId, Term};
-use super::reader::{SNIFFED_BYTES, merge};
-use super::unpack::{Decode, is_gzip, unpack};
+use super::reader::merge;
+use super::unpack::unpack;
+use crate::log_file::{Decode, SNIFFED_BYTES, is_gzip};
 
 /// What a merged log says instead of how its progress ended.
 pub(super) const CLOCKS_DIFFER: &str = "The files are ordered by their messages. Their clocks can't be compared, so hints and the checks of progress are off.";

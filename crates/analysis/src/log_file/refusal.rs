@@ -2,7 +2,6 @@
 
 /// Each text continues a sentence that begins with the file's name.
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum Refusal {
     TooLarge(String),
     /// Reading stopped before the first event.

@@ -6,9 +6,9 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{EVENTS, MAX_LINE_BYTES, MAX_SERVERS, Reader, Stop, call_key, find_event};
-use crate::foreign::json::Json;
 use crate::foreign::log::Step;
 use crate::foreign::text::printable;
+use crate::log_file::json::Json;
 
 /// Whether it is a `reply` and not a `send`, and its id.
 type Message = (bool, u64);

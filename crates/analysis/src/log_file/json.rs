@@ -7,10 +7,10 @@ use serde::Deserialize;
 use serde::de::{Deserializer, MapAccess, SeqAccess, Visitor};
 
 /// The fields of an object, in the order of the line.
-pub(super) type Fields<'a> = [(Cow<'a, str>, Json<'a>)];
+pub type Fields<'a> = [(Cow<'a, str>, Json<'a>)];
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Json<'a> {
+pub enum Json<'a> {
     Null,
     Bool(bool),
     /// A number, without its fraction.
@@ -22,43 +22,43 @@ pub(super) enum Json<'a> {
 
 impl<'a> Json<'a> {
     /// Parses the object that begins at the first byte, and ignores what follows it.
-    pub(super) fn parse(text: &'a str) -> Option<Json<'a>> {
+    pub fn parse(text: &'a str) -> Option<Json<'a>> {
         Json::deserialize(&mut serde_json::Deserializer::from_str(text)).ok()
     }
 
     /// Returns an object's fields; empty for any other value.
-    pub(super) fn fields(&self) -> &Fields<'a> {
+    pub fn fields(&self) -> &Fields<'a> {
         if let Json::Object(fields) = self { fields } else { &[] }
     }
 
     /// Returns an object's field, or `Null` if there is none.
-    pub(super) fn get(&self, name: &str) -> &Json<'a> {
+    pub fn get(&self, name: &str) -> &Json<'a> {
         self.fields().iter().find(|(key, _)| key == name).map_or(&Json::Null, |(_, value)| value)
     }
 
     /// Returns a number, also one in quotes.
-    pub(super) fn number(&self) -> Option<i64> {
+    pub fn number(&self) -> Option<i64> {
         if let Json::Number(number) = self { Some(*number) } else { self.text()?.parse().ok() }
     }
 
     /// Returns a name, which may be written as a number.
-    pub(super) fn label(&self) -> Option<String> {
+    pub fn label(&self) -> Option<String> {
         self.text().map(str::to_owned).or_else(|| Some(self.number()?.to_string()))
     }
 
     /// Returns the key of an id. A number is its own key, so that recent calls are neighbours.
-    pub(super) fn key(&self) -> u64 {
+    pub fn key(&self) -> u64 {
         // "007" and "07" are different ids.
         let is_plain = |number: &i64| self.text().is_none_or(|text| text == number.to_string());
         self.number().filter(is_plain).map_or_else(|| self.hash(), |number| number as u64)
     }
 
-    pub(super) fn text(&self) -> Option<&str> {
+    pub fn text(&self) -> Option<&str> {
         if let Json::Text(text) = self { Some(text) } else { None }
     }
 
     /// Returns a hash that doesn't depend on the order of fields; zero for `Null`.
-    pub(super) fn hash(&self) -> u64 {
+    pub fn hash(&self) -> u64 {
         match self {
             Json::Null => 0,
             Json::Bool(value) => mix(1, u64::from(*value)),
@@ -77,7 +77,7 @@ fn mix(hash: u64, word: u64) -> u64 {
 }
 
 /// Continues a hash with a text.
-pub(super) fn hash_text(hash: u64, text: &str) -> u64 {
+pub fn hash_text(hash: u64, text: &str) -> u64 {
     let word = |bytes: &[u8]| bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte));
     text.as_bytes().chunks(8).map(word).fold(mix(hash, text.len() as u64), mix)
 }
@@ -111,7 +111,7 @@ impl fmt::Display for Json<'_> {
 
 impl Json<'_> {
     /// Returns the ranges of `{"$items":[first,last,…]}`, or `None` for any other value.
-    pub(super) fn item_ranges(&self) -> Option<Vec<(i64, i64)>> {
+    pub fn item_ranges(&self) -> Option<Vec<(i64, i64)>> {
         let Json::List(ends) = self.get("$items") else { return None };
         let range = |ends: &[Json]| Some((ends[0].number()?, ends.get(1)?.number()?));
         let is_valid = |(first, last): &(i64, i64)| 0 <= *first && first <= last && *last < i64::MAX;

@@ -4,18 +4,7 @@ use std::io::{ErrorKind, Read};
 
 use flate2::read::MultiGzDecoder;
 
-use super::reader::find_event;
-use super::refusal::Refusal;
-
-/// Decodes UTF-8, or UTF-16 with its byte order mark. Also returns whether it has put U+FFFD in place of invalid bytes.
-///
-/// The caller supplies it, so that the page can use the browser's decoder.
-pub type Decode = fn(&[u8]) -> (String, bool);
-
-/// Whether these first bytes of a file are those of gzip.
-pub(super) fn is_gzip(bytes: &[u8]) -> bool {
-    bytes.starts_with(&[0x1f, 0x8b])
-}
+use crate::log_file::{Decode, Refusal, find_event, is_gzip};
 
 /// Unpacks gzip, and decodes the text.
 pub(super) fn unpack(mut bytes: Vec<u8>, max_bytes: usize, decode: Decode) -> Result<String, Refusal> {

@@ -1,6 +1,6 @@
 //! Reads recorded histories and judges whether they are linearizable.
 //!
-//! A text holds Jepsen's maps, a log with one step per line, or our own JSON ([`crate::export::history`]).
+//! A text holds Jepsen's maps, a log with one step per line, or our own JSON ([`raftarium_analysis::export::history`]).
 
 mod arguments;
 mod counter;

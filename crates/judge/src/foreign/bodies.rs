@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::entries::{Entries, Entry, Piece, Shape};
-use super::json::{Fields, Json, hash_text};
 use super::log::{Answer, Call, CallId, MAX_NUMBER, Position, Rpc};
 use super::names::{Corrections, Matching, Meaning, Part, matches, plain};
+use crate::log_file::json::{Fields, Json, hash_text};
 
 /// The number of different sets of field names that are read. Messages with others are not understood.
 const MAX_LAYOUTS: usize = 1_000;

@@ -10,7 +10,6 @@ mod counting;
 mod entries;
 mod evidence;
 mod hints;
-mod json;
 mod judge;
 pub mod log;
 mod names;
@@ -18,7 +17,6 @@ pub mod palette;
 mod processes;
 mod progress;
 mod reader;
-mod refusal;
 mod rules;
 pub mod scene;
 mod spans;
@@ -35,24 +33,19 @@ pub use judge::Fault;
 pub use names::{Corrections, Matching};
 pub use processes::{join, run_of_process};
 pub(crate) use progress::Progress;
-pub use reader::{SNIFFED_BYTES, is_log};
-pub use refusal::Refusal;
 pub use rules::Rule;
 pub use text::seconds;
-pub use unpack::Decode;
 
+use crate::log_file::Decode;
+pub use crate::log_file::{
+    MAX_PAGE_BYTES, Refusal, SERVED_LOG_PATH, SERVED_LOG_PREFIX, SNIFFED_BYTES, is_log,
+};
 use counting::Counting;
 use judge::Judge;
 use log::{Event, Log, Rpc, ServerId, StepId};
 
 /// The number of spans that any log may need. Each 16 bytes of it allow one more, which keeps the time linear.
 const BASE_WORK: usize = 4_000_000;
-
-/// The largest log that the page opens, when unpacked. It judges the log again for each step that it draws.
-pub const MAX_PAGE_BYTES: usize = 64 << 20;
-/// The page fetches a log from this path if its address ends in this prefix and the log's name.
-pub const SERVED_LOG_PATH: &str = "message-log";
-pub const SERVED_LOG_PREFIX: &str = "#log=";
 
 /// A log and its verdict.
 #[derive(Debug)]
