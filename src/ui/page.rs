@@ -19,7 +19,7 @@
 //!   scrolls the History itself.
 //! - **Real time.** There are events in every frame, so most frames draw only the ring's canvas, which has the
 //!   messages and the timers. The ring's other elements, the texts and the History change ten times a second, or less
-//!   often if the device is slow ([`crate::ui::state::model::time::throttled_frame`]). A server's new role or term shows on
+//!   often if the device is slow ([`crate::ui::state::timeline::throttled_frame`]). A server's new role or term shows on
 //!   the ring at once (`state/time/ring_frame.rs`).
 
 pub(crate) mod entry;
@@ -42,23 +42,23 @@ use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
-use crate::ui::state::activities::live::banner::Banner;
+use crate::ui::state::features::inspector::highlight;
+use crate::ui::state::features::lecture::notes_window::PresenterMsg;
+use crate::ui::state::features::pictures::cells;
+use crate::ui::state::features::real_servers::banner::Banner;
 use crate::ui::state::model::action::{Action, Command, UserAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::policy::Policy;
-use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::reply::Reply;
 use crate::ui::state::model::run::Run;
 use crate::ui::state::shell::model::Model;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
-use crate::ui::state::time::ring_frame::RingFrame;
-use crate::ui::state::tools::find::highlight;
-use crate::ui::state::tools::picture::cells;
+use crate::ui::state::timeline::ring_frame::RingFrame;
 use crate::ui::view;
 use crate::ui::view::guide::narration;
-use crate::ui::view::lesson::ask::turn_to_question;
+use crate::ui::view::lessons::ask::turn_to_question;
 use crate::words::language::current::has_paper_words;
 
 pub struct App {

@@ -1,6 +1,6 @@
 //! Lets the tests of views reach what they know to be there.
 
-use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::features::lessons::state::LessonState;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::run::Run;
 use crate::ui::state::shell::model::Model;

@@ -1,6 +1,6 @@
 //! One component for each region of the screen.
 //!
-//! The run has two views, of which one is shown at a time. `ring` draws the cluster at one moment. `diagram` draws the
+//! The run has two views, of which one is shown at a time. `ring` draws the cluster at one moment. `history` draws the
 //! History, a space-time diagram that `crate::diagram` lays out.
 
 pub(crate) mod about;
@@ -8,15 +8,15 @@ pub(crate) mod action_button;
 pub(crate) mod action_buttons;
 pub(crate) mod aligned_logs;
 pub(crate) mod backup;
+pub(crate) mod be_a_server;
 pub mod branches;
 pub(crate) mod button;
 pub mod caption;
 pub mod chart;
 pub mod clients;
-pub mod compare_runs;
-pub mod console;
+pub mod commands;
+pub mod compare;
 pub(crate) mod demo;
-pub(crate) mod diagram;
 mod dialog_content;
 pub mod dialogs;
 pub mod dials;
@@ -30,11 +30,13 @@ pub(crate) mod guide;
 pub(crate) mod harm;
 pub mod header;
 pub(crate) mod health;
+pub(crate) mod history;
+pub(crate) mod inside;
 pub mod inspector;
 pub mod legend;
-pub mod lesson;
+pub mod lessons;
 mod library;
-pub(crate) mod live;
+pub(crate) mod log_editor;
 pub mod logs;
 pub(crate) mod main_menu;
 pub mod marks;
@@ -44,19 +46,19 @@ pub mod new_run;
 pub mod notes;
 pub mod notice;
 pub mod overview;
-pub mod palette;
+pub mod pictures;
 mod placed;
 pub(crate) mod pointed;
-pub(crate) mod practice;
 pub mod preferences;
 pub(crate) mod puzzles;
 pub mod reads;
+pub(crate) mod real_servers;
 pub mod ring;
 pub mod rules;
 pub mod runs;
-pub mod save_picture;
 pub(crate) mod scenarios;
-pub mod script_runner;
+pub mod script;
+pub mod search;
 pub(crate) mod second_line;
 pub mod share;
 pub(crate) mod slide;

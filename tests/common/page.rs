@@ -12,19 +12,19 @@ use raftarium_analysis::decide::{Bank, Topic};
 use raftarium_course::lesson::course::{Course, Files};
 use raftarium_course::lesson::json;
 use raftarium_page::base::direction::Direction;
+use raftarium_page::features::be_a_server::state::{PracticeAction, Replayed, Round};
+use raftarium_page::features::commands::console::command::{self, Entrance};
+use raftarium_page::features::lessons::effects::LessonEffect;
+use raftarium_page::features::lessons::link::Link;
+use raftarium_page::features::lessons::state::LessonAction;
+use raftarium_page::features::story::notes;
 use raftarium_page::model::action::Action;
 use raftarium_page::model::activity::PlaceId;
 use raftarium_page::model::input::Input;
-use raftarium_page::model::lesson::LessonAction;
-use raftarium_page::model::lesson::effects::LessonEffect;
-use raftarium_page::model::lesson::link::Link;
 use raftarium_page::model::msg::{Effect, Msg};
-use raftarium_page::model::practice::{PracticeAction, Replayed, Round};
 use raftarium_page::model::reply::{Reply, Ticket};
 use raftarium_page::shell::model::{Model, StartupInput};
 use raftarium_page::shell::update::apply as update;
-use raftarium_page::time::notes;
-use raftarium_page::tools::console::command::{self, Entrance};
 use raftarium_sim::recording::Author;
 
 /// The file with the cases of *Be a server*.

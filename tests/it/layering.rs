@@ -54,9 +54,8 @@ const UI_LAYERS: &[(&str, &[&str])] = &[
     ("page", &["page", "view", "browser", "state", "draw", "base"]),
 ];
 
-/// The folders of `crates/page` in their order. A folder may use only itself and earlier ones.
-const STATE_FOLDERS: [&str; 10] =
-    ["stored", "base", "model", "time", "run", "activities", "commands", "tools", "first_screen", "shell"];
+/// The folders of `crates/page` in their order. A folder may use only those in its own row and in earlier rows.
+const STATE_FOLDERS: [&[&str]; 4] = [&["stored"], &["base"], &["timeline", "features", "model"], &["shell"]];
 
 /// The maximum number of files that may all reach each other through their imports.
 const MAX_CYCLE_FILES: usize = 20;
@@ -223,7 +222,7 @@ fn only_the_visits_own_modules_use_its_fields() {
 /// The fields are public, so the compiler can't protect them.
 #[test]
 fn only_playback_starts_and_stops_time() {
-    for (file, text) in files_of_the_page().filter(|(file, _)| !file.ends_with("time/playback.rs")) {
+    for (file, text) in files_of_the_page().filter(|(file, _)| !file.ends_with("timeline/playback.rs")) {
         let assigned =
             ["playback.playing", "playback.stop"].into_iter().find(|field| is_changed(&text, field));
         assert_eq!(assigned, None, "{}: use a method of `Playback`", file.display());
@@ -295,7 +294,7 @@ fn is_changed(code: &str, field: &str) -> bool {
 
 /// Returns the position in [`STATE_FOLDERS`] of a path's folder; `None` for a path outside them.
 fn folder_position(path: &str) -> Option<usize> {
-    STATE_FOLDERS.iter().position(|name| *name == first_word(path))
+    STATE_FOLDERS.iter().position(|names| names.contains(&first_word(path)))
 }
 
 /// Returns the path of a file's module in its crate, such as `ui::view`.

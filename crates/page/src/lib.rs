@@ -4,16 +4,12 @@
 //! |---|---|
 //! | `stored` | The forms in which things are stored, whose names never change |
 //! | `base` | Plain values |
-//! | `model` | The data, the messages, and the policy |
-//! | `time` | Playing, seeking and stepping |
-//! | `run` | Changing a run: statements, branches and undo |
-//! | `activities` | Lessons, stories, puzzles, *Be a server* and real servers |
-//! | `commands` | The one path that every command takes |
-//! | `tools` | The console, finding, pictures and the History |
-//! | `first_screen` | The stage, the guide and its stops |
+//! | `timeline` | The recording, the playhead, the branches and the job |
+//! | `features` | One folder for each feature, with its state, its actions and its functions |
+//! | `model` | What the features share: the messages, the policy and a handler's context |
 //! | `shell` | All that needs the whole `Model`: routing messages, changing the place, loading, saving and sharing |
 //!
-//! No folder imports a later one. `tests/it/layering.rs` enforces that, and refuses an import cycle of more than 20 files.
+//! Features use the timeline, and only the shell uses the whole page. `tests/it/layering.rs` enforces that, and refuses an import cycle of more than 20 files.
 //!
 //! | a function that takes | may |
 //! |---|---|
@@ -31,16 +27,12 @@ use raftarium_node::live;
 use raftarium_raft::raft;
 use raftarium_sim::{check, examples, facts, figures, recording, script, sim, store, words};
 
-pub mod activities;
 pub mod base;
-pub mod commands;
-pub mod first_screen;
+pub mod features;
 pub mod model;
-pub mod run;
 pub mod shell;
 pub mod stored;
-pub mod time;
-pub mod tools;
+pub mod timeline;
 
 #[path = "../../../tests/common/fixture.rs"]
 #[cfg(test)]

@@ -12,9 +12,9 @@ use yew::Callback;
 use crate::ui::browser::{
     current_fragment, is_within, language, matches_media, on_window, window, with_element,
 };
+use crate::ui::state::features::lessons::link::Link;
 use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
 use crate::ui::state::model::input::Input;
-use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 
 /// The windows in which `styles/frame.css` gives a tool the room of the picture's controls, the logs and the data.

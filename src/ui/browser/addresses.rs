@@ -12,10 +12,10 @@ use crate::recording::Origin;
 use crate::script::Script;
 use crate::ui::browser::fetching::fetch_text;
 use crate::ui::browser::{document, on_window, window};
-use crate::ui::state::model::lesson::data::{self, Index};
-use crate::ui::state::model::lesson::link::Link;
-use crate::ui::state::model::practice::Source;
-use crate::ui::state::tools::route::{Route, Target};
+use crate::ui::state::features::be_a_server::state::Source;
+use crate::ui::state::features::lessons::data::{self, Index};
+use crate::ui::state::features::lessons::link::Link;
+use crate::ui::state::model::route::{Route, Target};
 
 /// Answers the questions of `addresses.js` from now on, and calls `start` once the page's first address may be opened.
 pub fn start_when_checked(start: impl FnOnce() + 'static) {
@@ -93,7 +93,7 @@ fn is_listed(link: &Link, index: &Index) -> bool {
 mod tests {
     use super::*;
     use crate::recording::link::Link as RunLink;
-    use crate::ui::state::model::lesson::data::IndexEntry;
+    use crate::ui::state::features::lessons::data::IndexEntry;
 
     #[test]
     fn every_kind_of_address_is_known_unless_it_names_something_new() {

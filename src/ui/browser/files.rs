@@ -10,12 +10,12 @@ use yew::Callback;
 
 use crate::ui::browser::canvas::{self, Canvas};
 use crate::ui::browser::{clipboard, document, fetching, picture as page};
+use crate::ui::state::features::history;
+use crate::ui::state::features::pictures::state::{Format, View};
+use crate::ui::state::features::pictures::{self, Title, palette, slide};
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::model::reply::Reply;
 use crate::ui::state::shell::film;
-use crate::ui::state::tools::history;
-use crate::ui::state::tools::picture::{self, Title, palette, slide};
 use crate::words::language::phrase;
 
 /// The family and path of each of the page's fonts.
@@ -97,12 +97,12 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
     let drawing = match view {
         _ if is_history => history::draw(page, view == View::WholeHistory),
         View::Stage => capture().map(|ring| {
-            let stage = picture::stage::drawing(&ring, page, palette);
+            let stage = pictures::stage::drawing(&ring, page, palette);
             film::find_caption(page)
                 .map(|caption| slide::with_caption(&stage, &caption, palette))
                 .unwrap_or(stage)
         }),
-        _ => picture::drawing(page, view, palette).map_or_else(capture, Ok),
+        _ => pictures::drawing(page, view, palette).map_or_else(capture, Ok),
     };
     let drawing = match drawing {
         Ok(drawing) => drawing,
@@ -111,7 +111,7 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
     let title = Title::of_view(page, view, run_link(page));
     let name = format!("{} {}", page.run.name, view.word());
     let send = send.clone();
-    let file = async move { picture::svg_document(&title, &drawing, palette, &font_face_rules().await) };
+    let file = async move { pictures::svg_document(&title, &drawing, palette, &font_face_rules().await) };
     match format {
         Format::Svg => spawn_local(async move { download_text(&format!("{name}.svg"), &file.await) }),
         Format::Png => spawn_local(async move {
@@ -122,7 +122,7 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
         }),
         Format::Clipboard => {
             let png = future_to_promise(async move { render_png(&file.await).await.map(Into::into) });
-            let name = picture::name_view(page, view);
+            let name = pictures::name_view(page, view);
             clipboard::copy_png(&png, move |is_copied| {
                 let refusal = || Reply::PictureFailed(phrase!("picture.no_clipboard").to_string());
                 send.emit(if is_copied { Reply::PictureCopied(name) } else { refusal() });
@@ -134,7 +134,7 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
 /// Returns an address that opens the run in the picture; `None` if there is no short one.
 fn run_link(page: &RunPage) -> Option<String> {
     let address = web_sys::window()?.location().href().ok()?;
-    Some(format!("{}{}", address.split(['?', '#']).next()?, picture::find_fragment(page)?))
+    Some(format!("{}{}", address.split(['?', '#']).next()?, pictures::find_fragment(page)?))
 }
 
 /// Returns CSS that embeds the fonts. A font that cannot be fetched falls back to a system font.

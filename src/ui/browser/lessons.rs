@@ -6,7 +6,7 @@ use yew::Callback;
 
 use crate::ui::browser::fetching::{download_text, read};
 use crate::ui::browser::language;
-use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::features::lessons::effects::LessonEffect;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::{Reply, Ticket};
 

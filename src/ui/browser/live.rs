@@ -12,7 +12,7 @@ use yew::Callback;
 
 use crate::sim::statement::Statement;
 use crate::ui::browser::window;
-use crate::ui::state::model::live::{LiveReport, OrderReply};
+use crate::ui::state::features::real_servers::state::{LiveReport, OrderReply};
 use crate::ui::state::model::reply::Reply;
 
 const RECORDING_URL: &str = "../run?follow";

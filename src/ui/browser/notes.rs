@@ -12,8 +12,8 @@ use web_sys::{BroadcastChannel, MessageEvent, Window};
 use yew::Callback;
 
 use crate::ui::browser::storage;
-use crate::ui::state::activities::lesson::notes_keys;
-use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
+use crate::ui::state::features::lessons::notes_keys;
+use crate::ui::state::features::lessons::presenter::SpeakerNotes;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::words::language::phrase;

@@ -8,8 +8,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement, Node};
 
 use crate::ui::browser::canvas::is_scrambled;
-use crate::ui::state::model::picture::View;
-use crate::ui::state::tools::picture::{Drawing, escape_xml, portable};
+use crate::ui::state::features::pictures::state::View;
+use crate::ui::state::features::pictures::{Drawing, escape_xml, portable};
 
 /// Paint properties and their default values.
 const PAINT_DEFAULTS: [(&str, &str); 11] = [

@@ -4,12 +4,12 @@ use js_sys::Reflect;
 use web_sys::KeyboardEvent;
 
 use crate::ui::browser::{address, current_fragment, document, storage, window};
+use crate::ui::state::features::compare::state::WhatIfAction;
+use crate::ui::state::features::runs::storage::load_runs;
 use crate::ui::state::model::action::Action;
-use crate::ui::state::model::compare_runs::WhatIfAction;
 use crate::ui::state::model::keys;
 use crate::ui::state::model::page::Page;
 use crate::ui::state::model::press::{Focus, KeyPress};
-use crate::ui::state::run::storage::load_runs;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 
 /// The key of this tab's fragment and bookmark, each on a line.

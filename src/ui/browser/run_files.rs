@@ -6,10 +6,10 @@ use yew::Callback;
 
 use crate::export::history;
 use crate::ui::browser::{fetching, files, message_log, picker};
+use crate::ui::state::features::runs::saved_run;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::run::Run;
-use crate::ui::state::run::saved_run;
 use crate::words::language::phrase;
 
 /// Asks the user for a file and opens it.

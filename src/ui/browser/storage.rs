@@ -14,7 +14,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
 use crate::ui::browser::{can_use_storage, current_fragment, window};
-use crate::ui::state::run::storage as work;
+use crate::ui::state::features::runs::storage as work;
 
 /// Key prefix of release 0.1.0.
 const LEGACY_PREFIX: &str = "raftarium.";

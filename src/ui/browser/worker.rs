@@ -6,11 +6,11 @@ use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
 use crate::lesson::json;
-use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::reply::{Reply, Ticket};
-use crate::ui::state::model::search::worker::{
+use crate::ui::state::features::rules::worker::{
     DRAFTS_REQUEST_PREFIX, LOAD_FAILED_MESSAGE, SearchRequest, WorkerReport,
 };
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 
 /// A handle to a running worker. Dropping it terminates the worker.
 pub struct WorkerHandle {

@@ -6,7 +6,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use crate::lesson::json;
-use crate::ui::state::model::search::worker::{DRAFTS_REQUEST_PREFIX, SearchRequest, WorkerReport};
+use crate::ui::state::features::rules::worker::{DRAFTS_REQUEST_PREFIX, SearchRequest, WorkerReport};
 
 /// Minimum time between progress reports, in milliseconds.
 const REPORT_INTERVAL: f64 = 100.0;

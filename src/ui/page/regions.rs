@@ -8,21 +8,22 @@ use crate::story::log::Purpose;
 use crate::ui::base::emphasis::Emphasis;
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
-use crate::ui::state::activities::lesson::{self, LessonAction, answers};
-use crate::ui::state::activities::{emphasis, log_notes, slide};
-use crate::ui::state::first_screen::guide;
-use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
-use crate::ui::state::first_screen::guide::second_line::ShownLine;
-use crate::ui::state::first_screen::stage;
-use crate::ui::state::first_screen::stops::offer_figure_8;
+use crate::ui::state::features::guide;
+use crate::ui::state::features::guide::alarm::{self, Alarm};
+use crate::ui::state::features::guide::second_line::ShownLine;
+use crate::ui::state::features::guide::stops::offer_figure_8;
+use crate::ui::state::features::lessons::place::AnswerState;
+use crate::ui::state::features::lessons::requests;
+use crate::ui::state::features::lessons::{self, LessonAction, answers};
+use crate::ui::state::features::slide;
+use crate::ui::state::features::slide::{emphasis, log_notes};
+use crate::ui::state::features::stage;
+use crate::ui::state::features::stage::set_button::NextSetCommand;
+use crate::ui::state::features::story::notes;
 use crate::ui::state::model::layout::{Narrator, Picture, SurfaceKind, Tool};
-use crate::ui::state::model::lesson::place::AnswerState;
-use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::run::Run;
-use crate::ui::state::run::set_button::NextSetCommand;
-use crate::ui::state::time::notes;
-use crate::ui::state::time::ring_frame::RingFrame;
+use crate::ui::state::timeline::ring_frame::RingFrame;
 use crate::ui::view::action_buttons::{self, ActionButtons, Seat};
 use crate::ui::view::caption::Caption;
 use crate::ui::view::header::is_modified;
@@ -82,7 +83,7 @@ impl App {
             Some(Narrator::Case) => "tells-case",
         };
         let servers = page.run().map_or(USUAL_ROWS, |run| seated_servers(&run.frame.cluster).count());
-        let subject = lesson::subject::of(page);
+        let subject = lessons::subject::of(page);
         let mut classes = choose_classes(&[
             ("app", true),
             ("frame", true),
@@ -109,7 +110,7 @@ impl App {
             classes.extend(choose_classes(&[
                 ("has-feedback", matches!(open.at.answer, AnswerState::Told(..))),
                 ("is-challenge", open.lesson.is_none() && open.sheet.is_some()),
-                ("folds-logs", lesson::subject::folds_logs(open)),
+                ("folds-logs", lessons::subject::folds_logs(open)),
                 ("about-data", subject.has_data),
                 ("quiz", open.is_asking()),
                 ("answers-in-ring", open.asks_for_servers()),
@@ -131,7 +132,7 @@ impl App {
         choose_classes(&[
             ("has-transcript", field::shows_transcript(page)),
             ("has-mistake", page.run.stage.mistake.is_some()),
-            ("hides-data", !shows_data && lesson::subject::is_data_empty(cluster, page.is_asking())),
+            ("hides-data", !shows_data && lessons::subject::is_data_empty(cluster, page.is_asking())),
             ("tells-harm", guide::is_about_harm(page)),
             ("needs-headline", is_refusal || is_broken || awaits_play || page.is_away()),
             ("is-stepping", page.run.guide.shows_events),
@@ -151,7 +152,7 @@ impl App {
             (Some(page), Some(tool)) => {
                 view::tool::view(tool, &page, &self.outer_regions.story.line.explanations, &self.send)
             }
-            (Some(page), None) if layout.has_commands_cell() => view::console::draw_cell(&page, &self.send),
+            (Some(page), None) if layout.has_commands_cell() => view::commands::draw_cell(&page, &self.send),
             (None, Some(_)) => view::tool::of_puzzle(page, &self.send),
             (_, None) => Html::default(),
         };
@@ -169,7 +170,7 @@ impl App {
             <>
                 if page.has_menu() { { menu::view(page, &self.send) } }
                 if page.shows_history() {
-                    <div class="picture-controls">{ view::diagram::tools::view(page.run.viewport.level, &self.send) }</div>
+                    <div class="picture-controls">{ view::history::tools::view(page.run.viewport.level, &self.send) }</div>
                 } else if page.shows_chart() {
                     <div class="picture-controls">{ view::chart::tools(&self.send) }</div>
                 }
@@ -213,7 +214,7 @@ impl App {
         let regions = &self.outer_regions;
         html! {
             <main class="stage">
-                if let Some(round) = page.practice() { { view::practice::view(round, page, &self.send) } }
+                if let Some(round) = page.practice() { { view::be_a_server::view(round, page, &self.send) } }
                 if let Some(puzzles) = page.puzzles() { { view::puzzles::view(puzzles, page, &self.send) } }
                 if let Some((page, ring)) = page.with_run().filter(|_| page.comparison_shown().is_none()).zip(self.ring.as_ref()) { { self.headline_and_picture(&page, ring) } }
                 { regions.picture_controls.clone() }
@@ -246,11 +247,14 @@ impl App {
                 && !page.has_menu()
                 && ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(page.run),
-            readings: page.lesson().map(|_| view::lesson::readings::list(page).into()),
+            readings: page.lesson().map(|_| view::lessons::readings::list(page).into()),
         };
         let slide = emphasis::find_slide_subject(page);
-        let (options, options_class) =
-            page.lesson().filter(|_| slide.is_none()).and_then(|_| view::lesson::options::view(page)).unzip();
+        let (options, options_class) = page
+            .lesson()
+            .filter(|_| slide.is_none())
+            .and_then(|_| view::lessons::options::view(page))
+            .unzip();
         html! {
                     <>
                         <section class="now" aria-label={phrase!("stage.now").text()}>
@@ -262,7 +266,7 @@ impl App {
                             if let Some(subject) = slide { { view::slide::footer::asides(page, subject, send) } }
                         </section>
                         <div class={classes!("cluster", options_class)} oncontextmenu={menu::expand_on_right_click(send)}>
-                            if page.run.viewport.scene.is_some() { { view::diagram::view(page, send) } } else if page.run.chart.scene.is_some() { { view::chart::view(page, send) } } else {
+                            if page.run.viewport.scene.is_some() { { view::history::view(page, send) } } else if page.run.chart.scene.is_some() { { view::chart::view(page, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={ring.frame.clone()} now={ring.now} selection={page.run.selection} select={self.select.clone()}
                                 say={self.on_statement.clone()} reduced_motion={page.run.playback.reduced_motion} blink={page.run.min_visible_flight()} present={page.surface.is_presenting}
@@ -293,7 +297,7 @@ impl App {
             has_commands: shows_commands(page) && page.run.frame.cluster.loads.is_empty(),
             send: self.send.clone(),
         };
-        let has_terms = lesson::subject::of(page).has_terms
+        let has_terms = lessons::subject::of(page).has_terms
             || page.role.is_mistake()
             || notes::are_told(page) && is_modified(&page.run.frame.cluster);
         let purpose = if has_terms
@@ -308,10 +312,10 @@ impl App {
         match page.layout().picture {
             _ if page.comparison_shown().is_some() => Html::default(),
             Picture::Puzzle | Picture::Chart => Html::default(),
-            Picture::History => view::diagram::holdings::view(&page.run.frame, quiz),
+            Picture::History => view::history::holdings::view(&page.run.frame, quiz),
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-                    if page.lesson().is_some_and(|open| lesson::subject::folds_logs(open)) { { view::lesson::folded_logs::view(&page.run.frame.cluster, &self.send) } }
+                    if page.lesson().is_some_and(|open| lessons::subject::folds_logs(open)) { { view::lessons::folded_logs::view(&page.run.frame.cluster, &self.send) } }
                     <LogsForPurpose {logs} {purpose} {has_terms} run={page.run.name.clone()} />
                 </div>
             },
@@ -346,7 +350,7 @@ fn shows_commands(page: &Page) -> bool {
 fn has_action_row(page: &Page) -> bool {
     match page.layout().narrator {
         Some(Narrator::Lesson) => {
-            page.surface.is_presenting && page.lesson().is_some_and(|open| lesson::slide::has_actions(open))
+            page.surface.is_presenting && page.lesson().is_some_and(|open| lessons::slide::has_actions(open))
         }
         Some(Narrator::Puzzle | Narrator::Case) => false,
         Some(Narrator::Card | Narrator::Notes | Narrator::Script) | None => true,

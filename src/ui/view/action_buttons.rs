@@ -17,7 +17,7 @@ use crate::story::sides::sides;
 use crate::story::{self, Action as Button, Offer, Step};
 use crate::ui::browser::double_press::REPEATS;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::first_screen::stage;
+use crate::ui::state::features::stage;
 use crate::ui::state::model::action::{Action, Command, PageAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;

@@ -4,9 +4,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::browser::lessons::read_file;
+use crate::ui::state::features::runs::state::RunsAction;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::RunsAction;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use crate::sim::statement::Statement;
+use crate::ui::state::features::stage::action_list::ListedAction;
 use crate::ui::state::model::action::{Action, Command, PageAction};
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::run::action_list::ListedAction;
 use crate::ui::view::action_button::{ActionButton, use_policy};
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;

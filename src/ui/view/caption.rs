@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::ui::state::features::why::state::ExplainAction;
 use crate::ui::state::model::action::{Action, SeekAction, ToolAction};
-use crate::ui::state::model::caption::CaptionText;
-use crate::ui::state::model::explain::ExplainAction;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::timeline::caption::CaptionText;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 

@@ -15,17 +15,17 @@ use crate::diagram::svg::Paint;
 use crate::figures::clients::{ClientRecord, TimeRange};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::draw::measure::use_size;
+use crate::ui::state::features::chart::state::{ChartAction, ChartScene};
+use crate::ui::state::features::pictures::state::View;
+use crate::ui::state::features::share::state::ShareAction;
 use crate::ui::state::model::action::{Action, ToolAction};
-use crate::ui::state::model::chart::{ChartAction, ChartScene};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::panes::Pane;
-use crate::ui::state::model::picture::View;
-use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::view::button::{button, icon_button};
+use crate::ui::view::pictures;
 use crate::ui::view::placed::Placed;
-use crate::ui::view::save_picture;
 use crate::words::language::phrase;
 
 /// A pointer that moves further than this many pixels drags, and doesn't press.
@@ -78,7 +78,7 @@ pub(crate) fn tools(send: &Callback<Msg>) -> Html {
     html! {
         <div class="history-tools">
             { icon_button("btn plain square", OutlineIcon::HISTORY.view(), phrase!("dock.history").text(), ToolAction::Toggle(Pane::History).into(), send) }
-            { save_picture::copy_button(View::Chart, send) }
+            { pictures::copy_button(View::Chart, send) }
             { button("btn plain", phrase!("clients_chart.save").text(), Action::Share(ShareAction::Show), send) }
             { button("btn plain", phrase!("chart.table").text(), ToolAction::Open(Tool::Figures).into(), send) }
         </div>

@@ -7,21 +7,21 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
+use crate::ui::state::features::search::state::Palette;
+use crate::ui::state::features::stage::actions;
 use crate::ui::state::model::action::{Action, Command, PageAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
 use crate::ui::state::model::layout::{LibraryTab, Overlay};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::screen::Dialog;
-use crate::ui::state::run::actions;
 use crate::ui::view::button::button;
-use crate::ui::view::console::sentence;
+use crate::ui::view::commands::sentence;
 use crate::ui::view::dialog_content::DialogContent;
-use crate::ui::view::palette::PaletteList;
-use crate::ui::view::save_picture;
-use crate::ui::view::{compare_runs, header, library, main_menu, share};
+use crate::ui::view::pictures;
+use crate::ui::view::search::PaletteList;
+use crate::ui::view::{compare, header, library, main_menu, share};
 use crate::words::language::phrase;
 
 /// The id of the control by which the visitor left a dialog. It gets the focus when the dialog opens again.
@@ -117,16 +117,16 @@ fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) 
             ),
         ),
         Overlay::Comparison if let Some(percent) = page.run().and_then(|run| run.comparison_progress()) => {
-            return compare_runs::progress(percent, send);
+            return compare::progress(percent, send);
         }
         Overlay::Comparison => {
-            return html! { <>{ header::over_comparison(page, send) }{ compare_runs::view(page.comparison_shown(), send) }</> };
+            return html! { <>{ header::over_comparison(page, send) }{ compare::view(page.comparison_shown(), send) }</> };
         }
         Overlay::Share => {
             let has_own_link = page.lesson().is_some() || page.unmodified_scenario().is_some();
-            let pictures = page.with_run().map(
-                |page| html! { <>{ save_picture::of_screen(&page, send) }{ share::story::view(&page) }</> },
-            );
+            let pictures = page
+                .with_run()
+                .map(|page| html! { <>{ pictures::of_screen(&page, send) }{ share::story::view(&page) }</> });
             let exports = page.run().map(|_| share::exports(page, dialog == Dialog::Picture, send));
             (
                 phrase!("top.share"),

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::run::embed::without_embed_option;
+use crate::ui::state::features::share::embed::without_embed_option;
 use crate::words::language::phrase;
 
 /// Renders a link that opens the full page in a new tab.

@@ -13,9 +13,11 @@ use crate::ui::base::clock;
 use crate::ui::base::ids::NOTE_FIELD_ID;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
-use crate::ui::state::model::event_list::filter::Filter;
-use crate::ui::state::model::event_list::kind::Kind;
-use crate::ui::state::model::event_list::{EventList, EventListAction, ListedRow, RowPosition, ScanStatus};
+use crate::ui::state::features::events::filter::Filter;
+use crate::ui::state::features::events::kind::Kind;
+use crate::ui::state::features::events::state::{
+    EventList, EventListAction, ListedRow, RowPosition, ScanStatus,
+};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::typed_text::TypedText;

@@ -4,17 +4,17 @@ pub(crate) mod narration;
 
 use yew::prelude::*;
 
-use crate::ui::state::activities::slide::{is_open as is_slide, shows_close_up};
-use crate::ui::state::first_screen::stops;
+use crate::ui::state::features::guide::stops;
+use crate::ui::state::features::guide::stops::state::Stops;
+use crate::ui::state::features::inside;
+use crate::ui::state::features::slide::{is_open as is_slide, shows_close_up};
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::run::Run;
-use crate::ui::state::model::stops::Stops;
-use crate::ui::state::time::inside;
 use crate::ui::view::guide::narration::Narration;
-use crate::ui::view::{lesson, pointed, puzzles, script_runner, slide, tool};
+use crate::ui::view::{lessons, pointed, puzzles, script, slide};
 use crate::words::language::phrase;
 
 /// Draws the guide. `action_buttons` are the three buttons, which a lesson puts under its task.
@@ -23,12 +23,12 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
         _ if let Some(guess) = page.with_run().and_then(|page| describe_guess(&page, send)) => guess,
         None | Some(Narrator::Card | Narrator::Case) => return Html::default(),
         Some(Narrator::Notes) => page.with_run().map(|page| notes(&page, send)).unwrap_or_default(),
-        Some(Narrator::Script) => script_runner::view(
+        Some(Narrator::Script) => script::view(
             page.run().and_then(|run| run.script.as_deref()),
             page.run().is_some_and(Run::runs_script),
             send,
         ),
-        Some(Narrator::Lesson) => lesson::view(page, action_buttons, send),
+        Some(Narrator::Lesson) => lessons::view(page, action_buttons, send),
         Some(Narrator::Puzzle) => puzzles::narration(page, send),
     };
     let content = pointed::provide(page, content);
@@ -61,7 +61,7 @@ fn describe_guess(page: &RunPage, send: &Callback<Msg>) -> Option<Html> {
         Some(_) => format!("{} {}", close_up.server, phrase!("inside.guess.how")),
         None => phrase!("slide.decided", s = close_up.server).to_string(),
     };
-    stops.next.label = tool::inside::name_next(run, close_up).text();
+    stops.next.label = super::inside::name_next(run, close_up).text();
     let title = slide::title(&stops.title, slide::name_rules_off(page).as_deref(), Html::default());
     Some(narrate(
         stops,

@@ -15,7 +15,7 @@ use crate::story::harm::HarmCard;
 use crate::story::pointing::Place;
 use crate::ui::browser::document;
 use crate::ui::draw::motion::AnimatedStyle;
-use crate::ui::state::activities::pointing;
+use crate::ui::state::features::slide::pointing;
 use crate::ui::state::model::page::RunPage;
 use crate::words::language::phrase;
 use crate::words::{count_letters, join_sentences};

@@ -11,7 +11,7 @@ use crate::sim::cluster::Cluster;
 use crate::ui::state::model::action::{Action, SeekAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
-use crate::ui::view::console::sentence;
+use crate::ui::view::commands::sentence;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 

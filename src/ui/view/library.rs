@@ -10,7 +10,7 @@ use crate::ui::state::model::layout::{LibraryTab, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::view::button::{button, tabs};
-use crate::ui::view::lesson::{self, list, practice, results};
+use crate::ui::view::lessons::{self, list, practice, results};
 use crate::ui::view::{backup, figure_2, runs, scenarios};
 use crate::words::language::phrase;
 
@@ -56,7 +56,7 @@ pub(super) fn view(library_tab: LibraryTab, page: &Page, send: &Callback<Msg>) -
     html! {
         <>
             { tabs(shelves.into(), send) }
-            if !matches!(library_tab, LibraryTab::Scenarios | LibraryTab::Runs) { { lesson::origin(course, page.services.drafts.as_deref(), send) } }
+            if !matches!(library_tab, LibraryTab::Scenarios | LibraryTab::Runs) { { lessons::origin(course, page.services.drafts.as_deref(), send) } }
             <div class="shelf">{ content }</div>
         </>
     }

@@ -5,13 +5,13 @@ mod languages;
 use yew::prelude::*;
 
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::features::events::state::EventListAction;
+use crate::ui::state::features::share::state::ShareAction;
 use crate::ui::state::model::action::{Action, OpenAction, PageAction, ToolAction};
-use crate::ui::state::model::event_list::EventListAction;
 use crate::ui::state::model::layout::{LibraryTab, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::{Dialog, Preferences, TextSize};
-use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, words_switch};
 use crate::ui::view::{about, preferences, tool};

@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use crate::script::presets::PRESETS;
 use crate::sim::setup::MAX_SERVERS;
+use crate::ui::state::features::runs::plan::Plan;
 use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::run::plan::Plan;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::value_field::{FieldKind, ValueField};
 use crate::words::language::phrase;

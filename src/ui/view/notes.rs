@@ -11,10 +11,10 @@ use yew::prelude::*;
 
 use crate::ui::browser::notes::{CLOSED_MESSAGE, Channel, MARK};
 use crate::ui::browser::{load_letter_shortcuts, read_key};
-use crate::ui::state::activities::lesson::notes_keys;
-use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
+use crate::ui::state::features::lecture::notes_window::PresenterMsg;
+use crate::ui::state::features::lessons::notes_keys;
+use crate::ui::state::features::lessons::presenter::SpeakerNotes;
 use crate::ui::state::model::keys::name_blank_key;
-use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::press::KeyPress;
 use crate::words::language::phrase;
 use crate::words::with_gap;

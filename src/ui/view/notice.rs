@@ -6,7 +6,7 @@ use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::view::button::button;
-use crate::ui::view::console::sentence;
+use crate::ui::view::commands::sentence;
 use crate::words::language::phrase;
 
 /// Renders the notice, if there is one.

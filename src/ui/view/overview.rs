@@ -12,7 +12,7 @@ use crate::ui::state::model::action::SeekAction;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::run::Run;
-use crate::ui::state::time::overview::Overview;
+use crate::ui::state::timeline::overview::Overview;
 use crate::words::language::phrase;
 
 /// The strip's width in SVG user units.

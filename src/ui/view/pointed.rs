@@ -7,10 +7,10 @@ use yew::prelude::*;
 use crate::lesson::html::{escape_text, unescape};
 use crate::story::pointing::{Mention, Pointing};
 use crate::ui::base::term::hue;
-use crate::ui::state::activities::pointing;
-use crate::ui::state::activities::slide::is_open as is_slide;
+use crate::ui::state::features::slide::is_open as is_slide;
+use crate::ui::state::features::slide::pointing;
+use crate::ui::state::features::story::notes;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::time::notes;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {

@@ -12,16 +12,16 @@ use crate::lesson::data::Lesson;
 use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::storage;
-use crate::ui::state::first_screen::stops;
-use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::features::guide::stops;
+use crate::ui::state::features::lessons::state::LessonState;
+use crate::ui::state::features::puzzles::state::{Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, Puzzles};
+use crate::ui::state::features::share::assignment::append_locks;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::model::puzzles::{Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, Puzzles};
 use crate::ui::state::model::reply::{Reply, Ticket};
-use crate::ui::state::run::assignment::append_locks;
+use crate::ui::view::be_a_server::skills;
 use crate::ui::view::guide::narrate;
-use crate::ui::view::lesson::{aside, focus_heading};
-use crate::ui::view::practice::skills;
+use crate::ui::view::lessons::{aside, focus_heading};
 use crate::words::language::phrase;
 
 /// The storage key of the last puzzle's number.

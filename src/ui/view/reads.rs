@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::sim::settings::Reads;
 use crate::ui::base::moment::Moment;
+use crate::ui::state::features::reads::{Comparison, ReadResult};
 use crate::ui::state::model::action::ToolAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::reads::{Comparison, ReadResult};
 use crate::words;
 use crate::words::language::phrase;
 

@@ -7,13 +7,13 @@ use yew::prelude::*;
 
 use crate::ui::browser::run_files::import;
 use crate::ui::browser::{document, picker, read_key};
+use crate::ui::state::features::runs::pending::DeletedRun;
+use crate::ui::state::features::runs::state::{RunsAction, SavedRunInfo, SavedRuns, show_name};
 use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::state::model::reply::Ticket;
 use crate::ui::state::model::run::Run;
-use crate::ui::state::model::runs::{RunsAction, SavedRunInfo, SavedRuns, show_name};
-use crate::ui::state::model::storage::DeletedRun;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::button;
 use crate::ui::view::value_field::{FieldKind, ValueField};

@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::examples::{EXAMPLES, Example};
-use crate::ui::state::first_screen::stops::{describe_scenario, open_situation};
+use crate::ui::state::features::guide::stops::{describe_scenario, open_situation};
+use crate::ui::state::features::story::situations::is_figure_8;
 use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::scenario::is_figure_8;
 use crate::ui::view::action_button::ActionButton;
 use crate::words::language::{phrase, scenario_text};
 

@@ -11,16 +11,16 @@ use crate::lesson::parcel;
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::browser::clipboard;
+use crate::ui::state::features::runs::state::RunsAction;
+use crate::ui::state::features::share::embed;
+use crate::ui::state::features::share::state::{LinkOption, ShareAction, Sharing};
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::model::runs::RunsAction;
-use crate::ui::state::model::sharing::{LinkOption, ShareAction, Sharing};
-use crate::ui::state::run::embed;
 use crate::ui::state::shell::sharing::describe_copy;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
-use crate::ui::view::save_picture;
+use crate::ui::view::pictures;
 use crate::words::language::{Phrase, phrase};
 use crate::words::{self, with_gap};
 
@@ -244,7 +244,7 @@ pub(crate) fn exports(page: &Page, shows_pictures: bool, send: &Callback<Msg>) -
         |label: Phrase, form| button("btn", label.text(), Action::Runs(RunsAction::ExportTrace(form)), send);
     html! {
         <div class="share">
-            <details open={shows_pictures}><summary>{ phrase!("share.other_pictures").text() }</summary>{ for page.with_run().map(|page| save_picture::view(&page, send)) }</details>
+            <details open={shows_pictures}><summary>{ phrase!("share.other_pictures").text() }</summary>{ for page.with_run().map(|page| pictures::view(&page, send)) }</details>
             <details>
                 <summary>{ phrase!("runs.other_programs").text() }</summary>
                 <div class="row">

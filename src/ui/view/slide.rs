@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use crate::raft::rules::Rule;
 use crate::ui::browser::{document, window};
-use crate::ui::state::activities::lesson::options;
-use crate::ui::state::activities::slide::SlideSubject;
+use crate::ui::state::features::lessons::options;
+use crate::ui::state::features::slide::SlideSubject;
 use crate::ui::state::model::page::Page;
 use crate::words::language::{Slot, phrase};
 

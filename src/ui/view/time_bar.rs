@@ -5,10 +5,10 @@
 use yew::prelude::*;
 
 use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::state::activities::live::banner::Banner;
-use crate::ui::state::first_screen::demo_editor;
+use crate::ui::state::features::demo::editor;
+use crate::ui::state::features::events::state::EventListAction;
+use crate::ui::state::features::real_servers::banner::Banner;
 use crate::ui::state::model::action::{Action, PageAction, ToolAction};
-use crate::ui::state::model::event_list::EventListAction;
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::layout::{Layout, Picture, SurfaceKind, Tool};
 use crate::ui::state::model::msg::Msg;
@@ -18,18 +18,18 @@ use crate::ui::state::model::screen::Dialog;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{icon_button, words_switch};
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
-use crate::ui::view::{demo, embed, live, overview, tool};
+use crate::ui::view::{demo, embed, overview, real_servers, tool};
 use crate::words::language::phrase;
 
 pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     let layout = page.layout();
 
     let has_run = page.run().is_some();
-    let keep = page.with_run().and_then(|page| demo_editor::offer_to_keep_what_if(&page));
+    let keep = page.with_run().and_then(|page| editor::offer_to_keep_what_if(&page));
 
     html! {
         <section class="time" aria-label={phrase!("stage.time").text()}>
-            if let Some(banner) = Banner::of(page) { { live::view(&banner, send) } }
+            if let Some(banner) = Banner::of(page) { { real_servers::view(&banner, send) } }
             <div class="transport">
                 if let Some(page) = page.with_run() { { playback(&page, keep.is_none(), send) } }
                 <Dock {layout} {has_run} offers_chart={page.offers_chart()} send={send.clone()} />

@@ -1,10 +1,10 @@
 //! The one open tool: a head that chooses or closes it, and its content.
 
-pub(crate) mod editor;
-pub(crate) mod inside;
 mod recent_events;
 mod settings;
 
+use crate::ui::view::inside;
+use crate::ui::view::log_editor;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -14,7 +14,7 @@ use crate::ui::base::ids::OPEN_TAB_ID;
 use crate::ui::base::moment::Moment;
 use crate::ui::browser::document;
 use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
+use crate::ui::state::features::guide::short_answer::ShortAnswer;
 use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::{Picture, Section, Tool};
 use crate::ui::state::model::msg::Msg;
@@ -22,10 +22,10 @@ use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, icon_button, tabs};
 use crate::ui::view::clients::Clients;
-use crate::ui::view::console::{self, sentence};
+use crate::ui::view::commands::{self, sentence};
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
-use crate::ui::view::{branches, diagram, figures, health, legend, why};
+use crate::ui::view::{branches, figures, health, history, legend, why};
 use crate::words::language::phrase;
 
 const OPEN_FOLD_ID: &str = "open-fold";
@@ -58,7 +58,7 @@ pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &C
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
             <Head {tool} picture={page.layout().picture} can_edit_logs={page.policy().offers_setup()} send={send.clone()} />
-            if tool == Tool::Commands && !page.visitor.locks.has(Lock::Console) { { console::options(page, send) } }
+            if tool == Tool::Commands && !page.visitor.locks.has(Lock::Console) { { commands::options(page, send) } }
             if offers_statements && page.policy().has_task_limits() { <p class="locked">{ phrase!("task.limits").text() }</p> }
             <><div {key} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, page, explanations, send) }</div></>
         </section>
@@ -72,7 +72,7 @@ pub(crate) fn of_puzzle(page: &Page, send: &Callback<Msg>) -> Html {
     html! {
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
-            <div class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ editor::view(page, send) }</div>
+            <div class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ log_editor::view(page, send) }</div>
         </section>
     }
 }
@@ -127,7 +127,7 @@ fn content(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<
         Tool::Branches => html! {
             <div class="panel">{ branches::draw(&page.run.branches, page.visit.can_undo_and_redo(page.is_own()), page.run.player.recording().ever_broken(), send) }<p role="status">{ sentence(&page.run.comparison_error) }</p></div>
         },
-        Tool::Editor => editor::view(page, send),
+        Tool::Editor => log_editor::view(page, send),
         Tool::Data => data::view(page, send),
         Tool::Legend if page.shows_history() => legend::of_history(&moment.cluster),
         Tool::Legend => html! { <legend::Legend {moment} plain={!page.has_paper_words()} /> },
@@ -138,7 +138,7 @@ fn commands(page: &RunPage, send: &Callback<Msg>) -> Html {
     if let Some(help) = &page.run.stage.help {
         return field::help(help, page, send);
     }
-    console::view(page, send)
+    commands::view(page, send)
 }
 
 /// Draws the answer to *Why?*, and under it the cluster's health.
@@ -175,7 +175,7 @@ fn events(page: &RunPage, send: &Callback<Msg>) -> Html {
             if section == Some(Section::Clients) {
                 <Clients comparison={page.run.read_comparison.clone()} {moment} operation_log={page.run.operation_log.clone()} send={send.clone()} />
             } else if section == Some(Section::InSight) {
-                { diagram::tools::events_in_sight(page, send) }
+                { history::tools::events_in_sight(page, send) }
             } else {
                 { recent_events::view(page, send) }
             }
@@ -184,7 +184,7 @@ fn events(page: &RunPage, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws a heading that unfolds a section. The content is drawn only while it is unfolded.
-fn fold(
+pub(super) fn fold(
     section: Section,
     title: &'static str,
     page: &Page,

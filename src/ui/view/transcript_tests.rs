@@ -29,15 +29,16 @@ use crate::story::{self, Action as Button};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::probes::Probes;
-use crate::ui::state::first_screen::stage::transcript;
+use crate::ui::state::features::commands::transcript;
+use crate::ui::state::features::inside;
+use crate::ui::state::features::inside::state::InsideAction;
+use crate::ui::state::features::runs::saved_run;
+use crate::ui::state::features::share::state::ShareAction;
+use crate::ui::state::features::stage::action_list;
 use crate::ui::state::model::action::{Action, Command, SeekAction, TimeAction, ToolAction};
-use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::sharing::ShareAction;
-use crate::ui::state::run::{action_list, saved_run};
 use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply as update;
-use crate::ui::state::time::inside;
 
 /// The real microseconds of one frame.
 const FRAME: f64 = 100_000.0;

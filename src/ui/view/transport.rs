@@ -12,7 +12,7 @@ use crate::ui::draw::icons;
 use crate::ui::state::model::action::{Action, SeekAction, TimeAction};
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::time::playback::{Pace, SPEEDS};
+use crate::ui::state::timeline::playback::{Pace, SPEEDS};
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::icon_button;
 use crate::ui::view::transport::reels::Clock;

@@ -13,13 +13,13 @@ use crate::sim::event::EventId;
 use crate::story::advice::Proposals;
 use crate::story::{Diagnosis, Reason};
 use crate::ui::base::clock;
-use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
+use crate::ui::state::features::guide::short_answer::ShortAnswer;
+use crate::ui::state::features::why::state::{ExplainAction, OpenExplanation};
 use crate::ui::state::model::action::Action;
-use crate::ui::state::model::explain::{ExplainAction, OpenExplanation};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::view::button::button;
-use crate::ui::view::console;
+use crate::ui::view::commands;
 use crate::why::{Step, Subject, Why, code};
 use crate::words::language::{Language, Slot, phrase};
 use crate::words::{self, name_citation};
@@ -94,7 +94,7 @@ pub(crate) fn draw_short_answer(answer: &ShortAnswer, page: &RunPage, send: &Cal
             if !answer.earlier.is_empty() {
                 <section class="why explained">
                     <h3>{ phrase!("why.explained").text() }</h3>
-                    <ul>{ for answer.earlier.iter().map(|text| html! { <li>{ console::sentence(text) }</li> }) }</ul>
+                    <ul>{ for answer.earlier.iter().map(|text| html! { <li>{ commands::sentence(text) }</li> }) }</ul>
                 </section>
             }
         </>
@@ -123,8 +123,8 @@ pub(crate) fn draw_commit_problem(leader: ServerId, reason: &Reason, send: &Call
 fn draw_problem(reason: &Reason, repairs: Html) -> Html {
     html! {
         <div class="cause">
-            <p><b>{ console::sentence(&reason.cause) }</b></p>
-            <p>{ console::sentence(&reason.consequence) }</p>
+            <p><b>{ commands::sentence(&reason.cause) }</b></p>
+            <p>{ commands::sentence(&reason.consequence) }</p>
             { repairs }
         </div>
     }

@@ -2,35 +2,35 @@
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
-use crate::model::branches::BranchAction;
-use crate::model::chart::ChartAction;
-use crate::model::compare_runs::{CompareAction, WhatIfAction};
-use crate::model::demo::DemoAction;
-use crate::model::editing::Edit;
-use crate::model::event_list::EventListAction;
-use crate::model::explain::ExplainAction;
-use crate::model::inside::InsideAction;
+use crate::features::be_a_server::state::PracticeAction;
+use crate::features::chart::state::ChartAction;
+use crate::features::commands::console::edit::Edit;
+use crate::features::compare::state::{CompareAction, WhatIfAction};
+use crate::features::demo::state::DemoAction;
+use crate::features::events::state::EventListAction;
+use crate::features::inside::state::InsideAction;
+use crate::features::lecture::state::LectureAction;
+use crate::features::lessons::state::{HandInAction, LessonAction, MarksAction};
+use crate::features::log_editor::state::LogEditorAction;
+use crate::features::pictures::state::{Format, View};
+use crate::features::puzzles::state::PuzzleAction;
+use crate::features::real_servers::state::LiveAction;
+use crate::features::rules::state::SearchAction;
+use crate::features::runs::state::RunsAction;
+use crate::features::script::state::ScriptAction;
+use crate::features::search::action::PaletteAction;
+use crate::features::share::state::ShareAction;
+use crate::features::why::state::ExplainAction;
 use crate::model::layout::{LibraryTab, Section, Tool};
-use crate::model::lecture::LectureAction;
-use crate::model::lesson::{HandInAction, LessonAction, MarksAction};
-use crate::model::live::LiveAction;
-use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
-use crate::model::palette::PaletteAction;
 use crate::model::panes::Pane;
-use crate::model::picture::{Format, View};
-use crate::model::place::SeekTarget;
-use crate::model::practice::PracticeAction;
-use crate::model::puzzles::PuzzleAction;
-use crate::model::runs::RunsAction;
 use crate::model::screen::{Dialog, Preferences, TextSize};
-use crate::model::script_runner::ScriptAction;
-use crate::model::search::SearchAction;
-use crate::model::sharing::ShareAction;
 use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::Statement;
 use crate::story;
+use crate::timeline::branches::state::BranchAction;
+use crate::timeline::target::SeekTarget;
 
 /// The visitor's intent, which may be refused.
 ///

@@ -2,11 +2,11 @@
 
 use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
+use crate::features::be_a_server::state::Round;
+use crate::features::lessons::state::LessonState;
+use crate::features::puzzles::state::Puzzles;
 use crate::model::context::Context;
-use crate::model::lesson::LessonState;
 use crate::model::page::ActivityRef;
-use crate::model::practice::Round;
-use crate::model::puzzles::Puzzles;
 use crate::model::run::Run;
 use std::rc::Rc;
 

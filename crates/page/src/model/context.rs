@@ -3,17 +3,17 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
+use crate::features::lecture::state::Lecture;
+use crate::features::lessons::course::{Achievement, AttemptKey};
+use crate::features::runs::pending;
+use crate::features::runs::state::{ClosedRun, name_new_run};
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId, Role};
-use crate::model::course::{Achievement, AttemptKey};
-use crate::model::lecture::Lecture;
 use crate::model::msg::Effect;
 use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::model::run::Run;
-use crate::model::runs::{ClosedRun, name_new_run};
 use crate::model::screen::Screen;
 use crate::model::services::Services;
-use crate::model::storage;
 use crate::model::surface::Surface;
 use crate::model::visit::Visit;
 use crate::model::visitor::Visitor;
@@ -47,7 +47,7 @@ pub enum Request {
     Save,
     /// Saves a run that another has just replaced.
     SaveClosed(ClosedRun),
-    Storage(storage::Request),
+    Storage(pending::Request),
     /// Adds a line to those that the up arrow brings back.
     Remember(String),
     /// Sends a statement to the real servers.

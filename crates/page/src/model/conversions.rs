@@ -1,12 +1,11 @@
 //! Converts the state's types to their [stored forms](crate::stored) and back. Every pattern names all fields and variants,
 //! so a new one doesn't compile until it is stored too.
 
-use super::compare_runs::{ComparedAction, ComparedStop, ComparedView, OtherRun};
-use super::lecture::Cursor;
-use super::practice::{Asked, Given, RoundState};
-use super::puzzles::Disclosure;
-use super::segment::SegmentKind;
-use super::storage::UnsavedRun;
+use crate::features::be_a_server::state::{Asked, Given, RoundState};
+use crate::features::compare::state::{ComparedAction, ComparedStop, ComparedView, OtherRun};
+use crate::features::lecture::state::Cursor;
+use crate::features::puzzles::state::Disclosure;
+use crate::features::runs::pending::UnsavedRun;
 use crate::puzzle::{Guess, Run as PuzzleRun};
 use crate::stored::comparison::{StoredAction, StoredOtherRun, StoredStop, StoredView};
 use crate::stored::exercises::{
@@ -14,6 +13,7 @@ use crate::stored::exercises::{
 };
 use crate::stored::lecture::StoredCursor;
 use crate::stored::tab::StoredUnsavedRun;
+use crate::timeline::segment::SegmentKind;
 
 impl From<UnsavedRun> for StoredUnsavedRun {
     fn from(UnsavedRun { text, replaces }: UnsavedRun) -> StoredUnsavedRun {

@@ -1,8 +1,8 @@
 //! What the browser reports without being asked: the pointer, keys, the window, and other windows.
 
+use crate::features::article::ArticleMsg;
+use crate::features::lecture::notes_window::PresenterMsg;
 use crate::model::activity::HistoryEntry;
-use crate::model::article::ArticleMsg;
-use crate::model::presenter::PresenterMsg;
 use crate::model::press::KeyPress;
 use crate::model::screen::Dialog;
 

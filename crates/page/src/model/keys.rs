@@ -7,21 +7,21 @@
 use Group::{Between, Clusters, Console, Lessons, Screen, Servers, Time};
 
 use crate::base::direction::Direction;
+use crate::features::commands::console::edit::Edit;
+use crate::features::events::state::EventListAction;
+use crate::features::lessons::state::LessonAction;
+use crate::features::runs::state::RunsAction;
+use crate::features::share::state::ShareAction;
+use crate::features::why::state::ExplainAction;
 use crate::model::action::{
     Action, Command, DownloadAction, FieldAction, HistoryAction, OpenAction, PageAction, RingAction,
     SeekAction, SelectableKind, TimeAction, ToolAction, UserAction,
 };
-use crate::model::branches::BranchAction;
-use crate::model::editing::Edit;
-use crate::model::event_list::EventListAction;
-use crate::model::explain::ExplainAction;
 use crate::model::layout::{Section, Tool};
-use crate::model::lesson::LessonAction;
 use crate::model::panes::Pane;
 use crate::model::press::{Focus, KeyPress};
-use crate::model::runs::RunsAction;
 use crate::model::screen::Dialog;
-use crate::model::sharing::ShareAction;
+use crate::timeline::branches::state::BranchAction;
 use crate::words::language::{Phrase, phrase};
 
 /// An action that a shortcut or the palette can run.

@@ -1,12 +1,12 @@
 //! The four kinds of messages that change the model, and the side effects that it requests.
 
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::pictures::state::{Format, View};
+use crate::features::real_servers::state::LiveReport;
+use crate::features::rules::worker::SearchRequest;
 use crate::model::action::Action;
 use crate::model::input::Input;
-use crate::model::lesson::effects::LessonEffect;
-use crate::model::live::LiveReport;
-use crate::model::picture::{Format, View};
 use crate::model::reply::{Reply, Ticket};
-use crate::model::search::worker::SearchRequest;
 use crate::sim::statement::Statement;
 
 #[derive(Clone, Debug, PartialEq)]

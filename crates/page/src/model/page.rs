@@ -5,12 +5,12 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
+use crate::features::be_a_server::state::Round;
+use crate::features::lecture::item::Item;
+use crate::features::lecture::state::Lecture;
+use crate::features::lessons::state::LessonState;
+use crate::features::puzzles::state::Puzzles;
 use crate::model::activity::{Role, Story};
-use crate::model::lecture::Lecture;
-use crate::model::lecture::item::Item;
-use crate::model::lesson::LessonState;
-use crate::model::practice::Round;
-use crate::model::puzzles::Puzzles;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::services::Services;

@@ -9,16 +9,16 @@ use std::rc::Rc;
 use needs::{LOCKS_OF_LOGS, Need, find_need, list_locks, steers_comparison};
 pub use refusal::Refusal;
 
+use crate::features::demo::state::DemoAction;
+use crate::features::lessons::state::LessonState;
 use crate::lesson::means::parse_lines;
 use crate::live::order::Order;
 use crate::model::action::{Action, Command, OpenAction, TimeAction, ToolAction, UserAction};
-use crate::model::branches::BranchAction;
-use crate::model::demo::DemoAction;
 use crate::model::layout::Tool;
-use crate::model::lesson::LessonState;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
 use crate::sim::statement::Statement;
+use crate::timeline::branches::state::BranchAction;
 
 /// All that decides whether an action is allowed. The default allows what free play does.
 ///

@@ -1,10 +1,10 @@
 //! The answers to what the page has asked of the storage, the server, workers, real servers and the browser.
 
-use crate::model::lesson::student::Student;
-use crate::model::live::LiveReport;
+use crate::features::lessons::student::Student;
+use crate::features::real_servers::state::LiveReport;
+use crate::features::rules::worker::WorkerReport;
+use crate::features::runs::pending::StorageReport;
 use crate::model::screen::LanguageChoice;
-use crate::model::search::worker::WorkerReport;
-use crate::model::storage::StorageReport;
 use crate::puzzle::Solution;
 use crate::stored::tab::PlaceId;
 

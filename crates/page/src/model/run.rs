@@ -1,47 +1,47 @@
 //! A run, the position in it, and all that the page knows about it.
 
 use crate::base::selection::Selection;
-use crate::model::branches::{Branches, StepScope};
-use crate::model::caption::CaptionState;
-use crate::model::chart::ChartState;
-use crate::model::compare_runs::RunComparison;
-use crate::model::console::issued::Listing;
-use crate::model::console::line::{LineContent, Position, Unrecorded};
-use crate::model::console::output::{Output, Slot};
-use crate::model::demo::Demo;
-use crate::model::event_list::EventList;
-use crate::model::event_list::found::EventMatches;
-use crate::model::explain::OpenExplanation;
-use crate::model::guide::Guide;
-use crate::model::inside::Inside;
-use crate::model::job::Job;
-use crate::model::last_statement::LastStatement;
+use crate::features::chart::state::ChartState;
+use crate::features::commands::console::issued::Listing;
+use crate::features::commands::console::line::{LineContent, Position, Unrecorded};
+use crate::features::commands::console::output::{Output, Slot};
+use crate::features::commands::transcript::state::Transcript;
+use crate::features::compare::state::RunComparison;
+use crate::features::demo::state::Demo;
+use crate::features::events::found::EventMatches;
+use crate::features::events::state::EventList;
+use crate::features::guide::state::Guide;
+use crate::features::history::viewport::Viewport;
+use crate::features::inside::state::Inside;
+use crate::features::reads::Comparison;
+use crate::features::real_servers::state::Tracking;
+use crate::features::runs::state::TextHash;
+use crate::features::script::state::{ScriptProgress, ScriptRunner};
+use crate::features::stage::state::Stage;
+use crate::features::why::state::OpenExplanation;
 use crate::model::layout::Tool;
-use crate::model::live::Tracking;
-use crate::model::operation_log;
-use crate::model::reads::Comparison;
-use crate::model::runs::TextHash;
 use crate::model::screen::Screen;
-use crate::model::script_runner::{ScriptProgress, ScriptRunner};
-use crate::model::segment::Segment;
 use crate::model::services::Services;
-use crate::model::stage::Stage;
 use crate::model::surface::Surface;
-use crate::model::time::lost::LostMark;
-use crate::model::time::playback::{DEFAULT_SPEED, Playback, REAL_TIME};
-use crate::model::time::throttled_frame::ThrottledFrame;
-use crate::model::time::viewport::Viewport;
-use crate::model::transcript::Transcript;
 use crate::model::visitor::Visitor;
 use crate::raft::{ServerId, Time};
 use crate::recording::{Frame, Moment, Player};
 use crate::sim::statement::Setup;
 use crate::story::TriedActions;
+use crate::timeline::branches::state::{Branches, StepScope};
+use crate::timeline::caption::CaptionState;
+use crate::timeline::job::Job;
+use crate::timeline::last_statement::LastStatement;
+use crate::timeline::lost::LostMark;
+use crate::timeline::operation_log;
+use crate::timeline::playback::{DEFAULT_SPEED, Playback, REAL_TIME};
+use crate::timeline::segment::Segment;
+use crate::timeline::throttled_frame::ThrottledFrame;
 use std::rc::Rc;
 
 /// A run with its playhead, its branches, and the state of the tools that look into it.
 ///
-/// The methods that move the playhead, in `time/seek.rs`, keep `frame`, `now` and the captions in step with `player`.
+/// The methods that move the playhead, in `timeline/seek.rs`, keep `frame`, `now` and the captions in step with `player`.
 #[derive(Clone)]
 pub struct Run {
     pub name: String,

@@ -1,14 +1,14 @@
 //! The state of the layout and the theme.
 
 use crate::base::selection::Selection;
+use crate::features::commands::console::state::ConsoleState;
+use crate::features::script::state::ScriptDraft;
+use crate::features::search::state::Palette;
+use crate::features::share::state::Sharing;
 use crate::lesson::view::View;
-use crate::model::console::ConsoleState;
 use crate::model::layout::{LibraryTab, Overlay, Section, Tool};
 use crate::model::notice::Notice;
-use crate::model::palette::items::Palette;
 use crate::model::panes::{Pane, Panes};
-use crate::model::script_runner::ScriptDraft;
-use crate::model::sharing::Sharing;
 use crate::model::surface::Surface;
 use std::rc::Rc;
 

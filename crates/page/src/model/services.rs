@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::model::lesson_preview::LessonPreview;
-use crate::model::live::Live;
+use crate::features::lessons::drafts::LessonPreview;
+use crate::features::real_servers::state::Live;
+use crate::features::rules::state::SearchState;
+use crate::features::runs::pending::Pending;
 use crate::model::screen::LanguageChoice;
-use crate::model::search::SearchState;
-use crate::model::storage::Pending;
 use crate::recording::Bound;
 
 #[derive(Clone)]

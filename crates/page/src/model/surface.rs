@@ -1,6 +1,6 @@
 //! Where the page is shown. That stays the same from one activity to the next.
 
-use crate::model::article::Article;
+use crate::features::article::Article;
 use crate::model::screen::Theme;
 
 #[derive(Clone, Default)]

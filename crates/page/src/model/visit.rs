@@ -8,8 +8,8 @@
 
 use std::rc::Rc;
 
+use crate::features::lecture::state::{Cursor, Lecture};
 use crate::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId};
-use crate::model::lecture::{Cursor, Lecture};
 use crate::model::screen::{Dialog, Screen};
 use crate::stored::bookmark::{Bookmark, Kind};
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::model::console::InputHistory;
-use crate::model::course::Course;
-use crate::model::lecture::OwnLecture;
-use crate::model::runs::SavedRuns;
+use crate::features::commands::console::state::InputHistory;
+use crate::features::lecture::state::OwnLecture;
+use crate::features::lessons::course::Course;
+use crate::features::runs::state::SavedRuns;
 use crate::model::screen::{Preferences, TextSize};
 use crate::recording::link::locks::Locks;
 

@@ -3,27 +3,28 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
-use crate::first_screen::stage::controls;
+use crate::features::chart::state::ChartAction;
+use crate::features::compare;
+use crate::features::history;
+use crate::features::inside::state::InsideAction;
+use crate::features::lessons::state::LessonAction;
+use crate::features::runs::state::RunsAction;
+use crate::features::runs::storage::backup;
+use crate::features::script;
+use crate::features::share::assignment;
+use crate::features::stage::controls;
 use crate::model::action::{Action, HistoryAction, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Move;
-use crate::model::chart::ChartAction;
 use crate::model::context::Context;
-use crate::model::inside::InsideAction;
-use crate::model::lesson::LessonAction;
 use crate::model::msg::Effect;
 use crate::model::page::Page;
 use crate::model::panes::Pane;
 use crate::model::policy::{Delivery, Refusal};
 use crate::model::run::Run;
-use crate::model::runs::RunsAction;
 use crate::recording::link::locks::Lock;
-use crate::run::storage::backup;
-use crate::run::{assignment, compare_runs};
 use crate::shell::dispatch::dispatch;
 use crate::shell::model::Model;
 use crate::shell::update::finish;
-use crate::tools::console::script_runner;
-use crate::tools::history;
 
 /// Carries out an action, unless it is refused.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -47,7 +48,7 @@ pub(super) fn act(model: &mut Model, action: Action) {
         Ok(Delivery::Now | Delivery::InTurn | Delivery::ToRealServers) => {}
         Ok(Delivery::ToComparison) => {
             if let Some(Run { run_comparison: Some(both), playback, .. }) = model.place.activity.run_mut() {
-                compare_runs::steer(Rc::make_mut(both), playback, &action);
+                compare::steer(Rc::make_mut(both), playback, &action);
             }
             return;
         }
@@ -130,7 +131,7 @@ impl TimeUse {
 pub(super) fn stop_job(run: &mut Run, cx: &mut Context) -> bool {
     let was_under_way = run.runs_script() || run.take_skip().is_some();
     if was_under_way {
-        script_runner::stop(run, cx);
+        script::stop(run, cx);
     }
     was_under_way
 }

@@ -4,13 +4,17 @@
 
 use serde_json::{Value, json};
 
-use crate::activities::lesson::steps;
-use crate::activities::story;
 use crate::base::direction::Direction;
-use crate::commands;
+use crate::features::article::{Article, ArticleMsg};
+use crate::features::commands;
+use crate::features::commands::console::command::{self, Entrance};
+use crate::features::lessons::steps;
+use crate::features::share::assignment;
+use crate::features::stage::state::Mistake;
+use crate::features::story;
+use crate::features::story::notes;
 use crate::model::action::Command;
 use crate::model::activity::Role;
-use crate::model::article::{Article, ArticleMsg};
 use crate::model::context::Context;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
@@ -18,15 +22,11 @@ use crate::model::page::{Page, RunPage};
 use crate::model::policy::Refusal;
 use crate::model::run::Run;
 use crate::model::screen::Theme;
-use crate::model::stage::Mistake;
-use crate::model::time::playback::Pause;
 use crate::recording::{Author, Frame, Player};
-use crate::run::assignment;
 use crate::shell::model::Model;
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
-use crate::time::notes;
-use crate::tools::console::command::{self, Entrance};
+use crate::timeline::playback::Pause;
 
 /// The number of events after a seek among which answers are looked for.
 const MAX_REPORTED_EVENTS: usize = 2_000;

@@ -2,11 +2,36 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson;
-use crate::activities::story::{self, Navigator};
 use crate::base::selection::Selection;
-use crate::first_screen::stage::{self, comparison, log_editor, repair, skip};
-use crate::first_screen::{demo_editor, guide};
+use crate::features::chart;
+use crate::features::commands;
+use crate::features::commands::console::edit::Edit;
+use crate::features::commands::console::editing;
+use crate::features::commands::skip;
+use crate::features::compare;
+use crate::features::compare::presses;
+use crate::features::demo::editor;
+use crate::features::guide;
+use crate::features::history::scrubbing;
+use crate::features::inside;
+use crate::features::inspector::selection::{select, select_next, select_nth};
+use crate::features::lessons;
+use crate::features::lessons::state::LessonAction;
+use crate::features::log_editor;
+use crate::features::reads;
+use crate::features::runs::NewPace;
+use crate::features::screen::{self, panes};
+use crate::features::script;
+use crate::features::search::action::PaletteAction;
+use crate::features::search::{self as palette, ChosenAction};
+use crate::features::share::assignment;
+use crate::features::share::state::ShareAction;
+use crate::features::stage::state::SkipTarget;
+use crate::features::stage::{self, repair};
+use crate::features::story::{self, Navigator};
+use crate::features::why::state::ExplainAction;
+use crate::features::{events, why};
+use crate::figures;
 use crate::lesson::hand_in::is_saved_hand_in;
 use crate::model::action::{
     Action, DownloadAction, FieldAction, HistoryAction, LeaveAction, OpenAction, PageAction, QueueAction,
@@ -14,19 +39,11 @@ use crate::model::action::{
 };
 use crate::model::activity::{Move, Role};
 use crate::model::context::Context;
-use crate::model::editing::Edit;
-use crate::model::explain::ExplainAction;
-use crate::model::lesson::LessonAction;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::palette::PaletteAction;
-use crate::model::reads;
 use crate::model::run::{Run, first_setup};
 use crate::model::screen::Dialog;
-use crate::model::sharing::ShareAction;
-use crate::model::stage::SkipTarget;
 use crate::raft::ServerId;
-use crate::run::{assignment, branches, compare_runs};
 use crate::shell::actions::act;
 use crate::shell::course::{self, preview, results, update};
 use crate::shell::model::Model;
@@ -34,16 +51,8 @@ use crate::shell::runs::opening;
 use crate::shell::{
     self, article, exercises, missing_rule, next, saving, scenarios, search, settings, sharing, typing,
 };
-use crate::time::{inside, scrubbing};
-use crate::tools::chart;
-use crate::tools::console::{editing, script_runner};
-use crate::tools::find::palette::{self, ChosenAction};
-use crate::tools::find::selection::{select, select_next, select_nth};
-use crate::tools::find::{event_list, explain};
-use crate::tools::runs::NewPace;
-use crate::tools::screen::{self, panes};
+use crate::timeline::branches;
 use crate::why::Subject;
-use crate::{commands, figures};
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn dispatch(model: &mut Model, action: Action) {
@@ -90,22 +99,18 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
             with_selection(model, |selection, cx| screen::close_tool(cx.screen, selection))
         }
         Action::Tool(action) => model.with_run(|run, role, cx| update_tool(run, role, cx, action)),
-        Action::Events(action) => model.with_run(|run, role, cx| event_list::update(run, role, cx, action)),
-        Action::Explain(action) => model.with_run(|run, role, cx| explain::update(run, role, cx, action)),
+        Action::Events(action) => model.with_run(|run, role, cx| events::update(run, role, cx, action)),
+        Action::Explain(action) => model.with_run(|run, role, cx| why::update(run, role, cx, action)),
         Action::Inside(action) => model.with_run(|run, _, cx| inside::update(run, cx, action)),
         Action::LogEditor(action) => shell::log_editor::update(model, action),
-        Action::Compare(action) => {
-            model.with_run(|run, role, cx| compare_runs::update(run, role, cx, action))
-        }
-        Action::WhatIf(action) => model.with_run(|run, role, cx| comparison::update(run, role, cx, *action)),
-        Action::Demo(action) => model.with_run(|run, role, cx| demo_editor::update(run, role, cx, action)),
-        Action::Script(action) => {
-            model.with_run(|run, role, cx| script_runner::update(run, role, cx, action))
-        }
+        Action::Compare(action) => model.with_run(|run, role, cx| compare::update(run, role, cx, action)),
+        Action::WhatIf(action) => model.with_run(|run, role, cx| presses::update(run, role, cx, *action)),
+        Action::Demo(action) => model.with_run(|run, role, cx| editor::update(run, role, cx, action)),
+        Action::Script(action) => model.with_run(|run, role, cx| script::update(run, role, cx, action)),
         Action::Live(action) => {
             if let Some(event) = shell::live::press(model, action) {
                 model.with_run(|run, role, cx| {
-                    explain::update(run, role, cx, ExplainAction::Of(Subject::Event(event)))
+                    why::update(run, role, cx, ExplainAction::Of(Subject::Event(event)))
                 });
             }
         }
@@ -334,6 +339,6 @@ fn export_figures(run: &Run) -> Effect {
 /// Takes a pressed server as the answer to a lesson's question. Returns `false` if no question asks for one.
 fn answers_with_server(model: &mut Model, id: ServerId) -> bool {
     let mut is_answer = false;
-    model.with_lesson(|open, run, cx| is_answer = lesson::answers::press_server(open, run, cx, id));
+    model.with_lesson(|open, run, cx| is_answer = lessons::answers::press_server(open, run, cx, id));
     is_answer
 }

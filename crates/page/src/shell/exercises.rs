@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use crate::activities::practice::{self, controls};
-use crate::activities::puzzles;
 use crate::base::direction::Direction;
+use crate::features::be_a_server::state::{PracticeAction, Round, Source};
+use crate::features::be_a_server::{self, controls};
+use crate::features::lessons::state::LoadState;
+use crate::features::puzzles;
+use crate::features::puzzles::state::{Mode, PuzzleAction, Puzzles};
 use crate::model::activity::Activity;
 use crate::model::context::Context;
-use crate::model::lesson::LoadState;
 use crate::model::notice::Notice;
-use crate::model::practice::{PracticeAction, Round, Source};
-use crate::model::puzzles::{Mode, PuzzleAction, Puzzles};
 use crate::shell::course::{opening, review};
 use crate::shell::model::Model;
 use crate::words::language::phrase;
@@ -71,7 +71,7 @@ pub(crate) fn open_round(model: &mut Model, source: Source) {
 }
 
 pub(crate) fn start_round(model: &mut Model, source: Source) {
-    model.open(practice::start(source, model.visit.next_place(), &model.visitor.course));
+    model.open(be_a_server::start(source, model.visit.next_place(), &model.visitor.course));
 }
 
 /// Lends the open round to a handler; does nothing in any other activity.
@@ -96,7 +96,7 @@ pub(crate) fn update_practice(model: &mut Model, msg: PracticeAction) {
 }
 
 pub(crate) fn receive_bank(model: &mut Model, text: Result<String, String>) {
-    Rc::make_mut(&mut model.visitor.course).bank = practice::read_bank(text);
+    Rc::make_mut(&mut model.visitor.course).bank = be_a_server::read_bank(text);
     with_round(model, |round, cx| round.sync(&cx.visitor.course));
 }
 

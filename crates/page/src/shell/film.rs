@@ -5,19 +5,19 @@
 use std::ops::RangeInclusive;
 use std::task::Poll;
 
-use crate::activities::story;
 use crate::base::direction::Direction;
-use crate::first_screen::stops;
+use crate::features::guide::stops;
+use crate::features::story;
+use crate::features::story::notes;
 use crate::model::activity::Activity;
 use crate::model::msg::Msg;
 use crate::model::page::RunPage;
-use crate::model::segment::Segment;
 use crate::model::services::Services;
 use crate::model::visit::Place;
 use crate::raft::Time;
 use crate::shell::model::Model;
 use crate::shell::update::apply;
-use crate::time::notes;
+use crate::timeline::segment::Segment;
 
 /// How long a frame shows while the story moves, in hundredths of a second, which are a GIF's unit.
 pub(crate) const FRAME_TIME: u16 = 10;

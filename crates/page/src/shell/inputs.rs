@@ -1,14 +1,17 @@
 //! Takes what the browser reports. Where that means an intent, as a shortcut does, it goes on as an action.
 
-use crate::activities::practice::controls;
 use crate::base::direction::Direction;
+use crate::features::be_a_server::controls;
+use crate::features::history::scrubbing;
+use crate::features::inspector::selection::{changes_highlights, find_by_attribute, find_in_history, select};
+use crate::features::lecture::notes_window::PresenterMsg;
+use crate::features::runs::pending::Request;
+use crate::features::screen;
 use crate::model::action::{Action, TimeAction};
 use crate::model::input::Input;
 use crate::model::keys;
 use crate::model::policy::{Delivery, Owner};
-use crate::model::presenter::PresenterMsg;
 use crate::model::press::KeyPress;
-use crate::model::storage::Request;
 use crate::shell::actions::{act, note_visitor, stop_job};
 use crate::shell::course::{hand_in, preview, results, review};
 use crate::shell::dispatch::update_course;
@@ -16,9 +19,6 @@ use crate::shell::model::Model;
 use crate::shell::update::{changes_panels, finish};
 use crate::shell::visit::address;
 use crate::shell::{article, typing};
-use crate::time::scrubbing;
-use crate::tools::find::selection::{changes_highlights, find_by_attribute, find_in_history, select};
-use crate::tools::screen;
 
 /// Applies an input, and returns whether more than the ring and the caption must be re-rendered.
 ///

@@ -5,12 +5,12 @@ pub mod playing;
 use std::mem::take;
 
 use crate::base::direction::Direction;
+use crate::features::lecture::item::{Item, LectureEdit};
+use crate::features::lecture::plan;
+use crate::features::lecture::state::{LectureAction, Parcel, Removal};
+use crate::features::runs::pending::Request;
 use crate::model::layout::LibraryTab;
-use crate::model::lecture::item::{Item, LectureEdit};
-use crate::model::lecture::{LectureAction, Parcel, Removal};
 use crate::model::msg::Effect;
-use crate::model::plan;
-use crate::model::storage::Request;
 use crate::shell::model::Model;
 use crate::shell::{saving, settings};
 use crate::words::language::phrase;

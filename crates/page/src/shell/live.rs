@@ -2,10 +2,10 @@
 
 pub mod watching;
 
-use crate::activities::live::{highlight, orders, tracking};
+use crate::features::commands::console::line::LineContent;
+use crate::features::real_servers::state::{Connection, LiveAction, LiveReport};
+use crate::features::real_servers::{highlight, orders, tracking};
 use crate::model::activity::{Activity, Move, Role};
-use crate::model::console::line::LineContent;
-use crate::model::live::{Connection, LiveAction, LiveReport};
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::shell::course::preview;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::first_screen::stage::log_editor::{current, print, retype};
+use crate::features::log_editor::starting_logs::{self, announce, begin};
+use crate::features::log_editor::state::{LogEditor, LogEditorAction};
+use crate::features::log_editor::{current, print, retype};
+use crate::features::puzzles::state::PuzzleAction;
 use crate::model::activity::{Activity, Role};
-use crate::model::log_editor::{LogEditor, LogEditorAction};
 use crate::model::notice::Notice;
-use crate::model::puzzles::PuzzleAction;
 use crate::puzzle::Table;
-use crate::run::starting_logs::{self, announce, begin};
 use crate::shell::model::Model;
 use crate::shell::{exercises, saving};
 use crate::sim::statement::Setup;

@@ -1,11 +1,11 @@
 //! Opens a run that goes wrong without one of Figure 2's rules.
 
-use crate::activities::story::failure::{by_hand, write_story};
+use crate::features::story::failure::{by_hand, write_story};
+use crate::features::story::notes;
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
 use crate::shell::model::Model;
 use crate::shell::runs::opening;
-use crate::time::notes;
 use crate::words::language::{Phrase, name_rule, phrase};
 
 /// Adds captions to a script that switches the rule off, and opens it at the first of them.

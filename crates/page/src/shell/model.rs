@@ -3,15 +3,15 @@
 use crate::model::activity::Activity;
 use crate::model::context::Request;
 
-use crate::model::lesson::student::StudentId;
+use crate::features::lessons::student::StudentId;
 use crate::model::msg::Effect;
 use crate::model::page::Page;
 use crate::model::panes::Panes;
 
-use crate::model::runs::SavedRunInfo;
+use crate::features::runs::pending;
+use crate::features::runs::state::SavedRunInfo;
 use crate::model::screen::{Preferences, TextSize};
 use crate::model::services::Services;
-use crate::model::storage::{self};
 use crate::model::surface::Surface;
 use crate::model::visit::{Place, Visit};
 use crate::model::visitor::Visitor;
@@ -109,7 +109,7 @@ impl Model {
 
     /// Asks the page to do something with the storage after its next render.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(super) fn request_storage(&mut self, request: storage::Request) {
+    pub(super) fn request_storage(&mut self, request: pending::Request) {
         self.services.pending.requests.push(request);
     }
 

@@ -2,27 +2,27 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::{self, LessonAction};
-use crate::activities::story;
 use crate::base::direction::Direction;
-use crate::first_screen::stage::timers;
-use crate::first_screen::stops;
+use crate::features::compare;
+use crate::features::guide::stops;
+use crate::features::guide::stops::state::Stops;
+use crate::features::inside;
+use crate::features::inside::state::InsideAction;
+use crate::features::lecture::state::LectureAction;
+use crate::features::lessons::{self, LessonAction};
+use crate::features::script;
+use crate::features::script::state::ScriptAction;
+use crate::features::stage::timers;
+use crate::features::story;
 use crate::model::action::Action;
 use crate::model::activity::Role;
 use crate::model::context::Context;
-use crate::model::inside::InsideAction;
 use crate::model::layout::Narrator;
-use crate::model::lecture::LectureAction;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
-use crate::model::script_runner::ScriptAction;
-use crate::model::stops::Stops;
-use crate::run::compare_runs;
 use crate::shell::lecture::playing;
 use crate::shell::model::Model;
 use crate::shell::{article, exercises};
-use crate::time::inside;
-use crate::tools::console::script_runner;
 
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
 /// guide shows in place of *Next*, for the caller to apply.
@@ -81,7 +81,7 @@ fn find_final_message(page: &RunPage, narrator: Option<Narrator>) -> Option<Acti
         Narrator::Lesson => stops::lesson::of(
             page.lesson()?,
             &page.visitor.course,
-            lesson::show::is_under_way(page.run),
+            lessons::show::is_under_way(page.run),
             page.surface.is_presenting,
         ),
         Narrator::Notes => stops::of_notes(page).0,
@@ -95,7 +95,7 @@ fn turn_in_run(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Dire
     match direction {
         // Nothing comes after the present of real servers.
         Direction::Onward if run.is_live() => {}
-        Direction::Onward if has_line => script_runner::update(run, role, cx, ScriptAction::Next),
+        Direction::Onward if has_line => script::update(run, role, cx, ScriptAction::Next),
         Direction::Onward | Direction::Back => story::go(run, role, cx, direction),
     }
 }
@@ -108,7 +108,7 @@ fn turn_in_comparison(run: &mut Run, cx: &mut Context, direction: Direction) {
     };
     let before = describe_stop(run);
     if let Some(both) = &mut run.run_comparison {
-        compare_runs::steer(Rc::make_mut(both), &run.playback, &Action::GoToStop(direction));
+        compare::steer(Rc::make_mut(both), &run.playback, &Action::GoToStop(direction));
     }
     if before.is_some() && before == describe_stop(run) {
         cx.pass_on(direction);

@@ -3,7 +3,7 @@
 use std::mem::take;
 use std::rc::Rc;
 
-use crate::first_screen::stage::transcript;
+use crate::features::commands::transcript;
 use crate::model::activity::HistoryChange;
 use crate::model::page::ActivityRef;
 use crate::shell::model::Model;

@@ -1,10 +1,10 @@
 //! Tells the frame scheduler whether and how fast time passes.
 
-use crate::activities::live::tracking;
+use crate::features::chart;
+use crate::features::events;
+use crate::features::real_servers::tracking;
 use crate::model::page::{ActivityRef, Page, RunPage};
-use crate::model::time::lost::MAX_DETAILED_MESSAGES;
-use crate::tools::chart;
-use crate::tools::find::event_list;
+use crate::timeline::lost::MAX_DETAILED_MESSAGES;
 
 impl Page<'_> {
     /// Returns whether the page needs further frames.
@@ -31,7 +31,7 @@ impl RunPage<'_> {
     fn is_busy(&self) -> bool {
         self.run.job.is_some()
             || self.comparison_shown().is_some_and(|it| it.is_moving() || it.recount.is_some())
-            || event_list::is_scanning(self)
+            || events::is_scanning(self)
             || chart::future::is_missing(self)
     }
 

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::model::palette::items::Palette;
+use crate::features::search::items;
+use crate::features::search::state::Palette;
 use crate::model::screen::Dialog;
 use crate::shell::course::{loading, opening};
 use crate::shell::model::Model;
 use crate::shell::settings;
-use crate::tools::find::palette::items;
 
 /// Opens the palette with the actions that are available now.
 pub fn open(model: &mut Model) {

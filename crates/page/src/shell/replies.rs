@@ -1,9 +1,10 @@
 //! Applies a reply if its ticket is still valid. A reply never ends a job, but it can lead to an action that does.
 
-use crate::activities::puzzles;
-use crate::commands::statements;
+use crate::features::commands::statements;
+use crate::features::puzzles;
+use crate::features::real_servers::state::LiveReport;
+use crate::features::screen;
 use crate::model::action::OpenAction;
-use crate::model::live::LiveReport;
 use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
@@ -14,8 +15,7 @@ use crate::shell::model::Model;
 use crate::shell::runs::storage_reports;
 use crate::shell::update::finish;
 use crate::shell::{self, exercises, search, sharing};
-use crate::time::origins;
-use crate::tools::screen;
+use crate::timeline::origins;
 
 /// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
 ///

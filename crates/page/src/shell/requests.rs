@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::attempt;
-use crate::activities::live::orders;
+use crate::features::lessons::attempt;
+use crate::features::lessons::state::LessonState;
+use crate::features::real_servers::orders;
 use crate::model::activity::{Activity, Role};
 use crate::model::context::{Context, Request};
-use crate::model::lesson::LessonState;
 use crate::model::run::Run;
 use crate::shell::course::{loading, opening, progress_file};
 use crate::shell::model::Model;

@@ -5,19 +5,19 @@ pub mod opening;
 pub mod storage_reports;
 
 use crate::export::{self, Form};
+use crate::features::commands::console::line::LineContent;
+use crate::features::lecture::item::LectureEdit;
+use crate::features::runs::NewPace;
+use crate::features::runs::autosave::needs_saving;
+use crate::features::runs::pending::Request;
+use crate::features::runs::state::{RunsAction, show_name};
 use crate::model::activity::{Activity, Role};
-use crate::model::console::line::LineContent;
-use crate::model::lecture::item::LectureEdit;
 use crate::model::msg::Effect;
 use crate::model::run::{Run, first_setup};
-use crate::model::runs::{RunsAction, show_name};
-use crate::model::storage::Request;
-use crate::model::time::playback::Pause;
 use crate::recording::Player;
-use crate::run::autosave::needs_saving;
 use crate::shell::model::Model;
 use crate::sim::statement::Setup;
-use crate::tools::runs::NewPace;
+use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
 /// Opens a fresh cluster, as on a first visit. The previous run stays among the saved runs.

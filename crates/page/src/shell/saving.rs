@@ -1,11 +1,11 @@
 //! Decides when the open run is saved, and saves a run that another replaces.
 
+use crate::features::runs::autosave::{check_saved, close, has_changes, is_disposable, needs_saving};
+use crate::features::runs::pending::Request;
+use crate::features::runs::state::{ClosedRun, SavedRunInfo};
 use crate::model::msg::Effect;
 use crate::model::run::Run;
-use crate::model::runs::{ClosedRun, SavedRunInfo};
-use crate::model::storage::Request;
 use crate::recording::saved;
-use crate::run::autosave::{check_saved, close, has_changes, is_disposable, needs_saving};
 use crate::shell::model::Model;
 
 /// Schedules a save after a change. A running script is saved only when it stops.

@@ -2,18 +2,18 @@
 
 use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
+use crate::features::story::notes;
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::{Activity, Move, Role, Story};
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
-use crate::model::time::playback::Pause;
 use crate::recording::{Player, Recording};
 use crate::shell::model::Model;
 use crate::shell::sharing;
 use crate::store::text;
-use crate::time::notes;
-use crate::time::seek::BEGINNING;
+use crate::timeline::playback::Pause;
+use crate::timeline::seek::BEGINNING;
 use crate::words::language::{phrase, scenario_text};
 
 /// The number of notes up to the picture (c) of Figure 8.

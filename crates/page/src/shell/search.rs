@@ -4,17 +4,17 @@
 
 use std::rc::Rc;
 
-use crate::activities::story::failure::write_story;
+use crate::features::rules::state::{SearchAction, SearchStatus};
+use crate::features::rules::worker::{SearchRequest, WorkerReport};
+use crate::features::story::failure::write_story;
+use crate::features::story::notes;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
 use crate::model::reply::Ticket;
-use crate::model::search::worker::{SearchRequest, WorkerReport};
-use crate::model::search::{SearchAction, SearchStatus};
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
 use crate::shell::model::Model;
 use crate::shell::runs::opening;
-use crate::time::notes;
 use crate::words::language::{name_rule, phrase};
 
 /// Applies an action to the search.

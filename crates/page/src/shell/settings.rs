@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson;
+use crate::features::lessons;
+use crate::features::runs::autosave;
+use crate::features::story::notes;
 use crate::model::layout::{LibraryTab, Section, Tool};
 use crate::model::msg::Effect;
 use crate::model::screen::{Dialog, Preferences, TextSize, Theme};
-use crate::run::autosave;
 use crate::shell::course::opening;
 use crate::shell::model::Model;
-use crate::time::notes;
 use crate::words::language::current;
 
 /// Opens a tab of the library.
@@ -67,7 +67,7 @@ pub(crate) fn toggle_presenting(model: &mut Model) {
 /// Switches between the paper's words and everyday ones.
 pub(crate) fn toggle_paper_words(model: &mut Model) {
     let wants = !model.page().has_paper_words();
-    let is_chosen = model.page().lesson().is_some() || lesson::subject::of(&model.page()).has_paper_words;
+    let is_chosen = model.page().lesson().is_some() || lessons::subject::of(&model.page()).has_paper_words;
     (model.visitor.wants_paper_words, model.visitor.overrules_lessons) = (Some(wants), !wants && is_chosen);
     model.place.screen.dialog = None;
     model.effects.push(Effect::SavePreferences);

@@ -1,38 +1,39 @@
 //! Creates and opens links that contain a whole run.
 
-use crate::activities::lesson::{self, subject};
+use crate::features::figure_2;
+use crate::features::inspector::highlight;
+use crate::features::inspector::selection::select;
+use crate::features::lessons::state::LessonAction;
+use crate::features::lessons::{self, subject};
+use crate::features::runs::NewPace;
+use crate::features::runs::saved_run;
+use crate::features::script::link::{self, ScriptLink};
+use crate::features::share::assignment::{self, show_locks, show_refusal};
+use crate::features::share::embed::SIZES;
+use crate::features::share::state::{ShareAction, Sharing};
+use crate::features::story::notes;
 use crate::lesson::course::Files;
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Move;
 use crate::model::context::Context;
-use crate::model::figure_2;
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::LessonAction;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::page::RunPage;
+use crate::model::route::{Route, Target};
 use crate::model::run::Run;
 use crate::model::screen::{Dialog, Screen};
-use crate::model::sharing::{ShareAction, Sharing};
-use crate::model::time::playback::{Pause, SPEEDS};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size};
 use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::recording::{Digest, Moment, Origin};
-use crate::run::assignment::{self, show_locks, show_refusal};
-use crate::run::embed::SIZES;
-use crate::run::{loading, saved_run};
 use crate::shell::course::{opening, preview};
 use crate::shell::lecture::playing;
 use crate::shell::model::Model;
 use crate::shell::{self, exercises, scenarios, settings};
 use crate::sim::event::EventId;
-use crate::time::notes;
-use crate::tools::find::highlight;
-use crate::tools::find::selection::select;
-use crate::tools::route::{Route, Target};
-use crate::tools::runs::NewPace;
-use crate::tools::script_link::{self, ScriptLink};
+use crate::timeline::loading;
+use crate::timeline::playback::{Pause, SPEEDS};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -122,7 +123,7 @@ fn update_link(model: &mut Model) {
     let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link.fragment()));
     let lesson = page.puzzles().map(|puzzles| puzzles.fragment()).or(lesson);
     let lesson = page.practice().map(|round| round.fragment_to_share()).or(lesson);
-    let lesson = page.lesson().and_then(|open| lesson::homework::fragment(open)).or(lesson);
+    let lesson = page.lesson().and_then(|open| lessons::homework::fragment(open)).or(lesson);
     let named = lesson.or_else(|| page.unmodified_scenario().map(|scenario| scenario.fragment()));
     match (named, page.with_run()) {
         (Some(fragment), run) if sharing.of_lesson || run.is_none() => {
@@ -257,7 +258,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
             settings::open_library(model, LibraryTab::Runs);
         }
         Target::Script { text, slowdown } => {
-            open_script(model, script_link::record(&text, slowdown)?)?;
+            open_script(model, link::record(&text, slowdown)?)?;
             model.with_run(|run, _, _| subject::keep_comments(run, &text));
         }
         Target::Run(run) => open_link(model, *run.map_err(|why| why.to_string())?)?,

@@ -2,14 +2,17 @@
 
 use std::rc::Rc;
 
+use crate::features::chart;
+use crate::features::commands::console::state::InputHistory;
+use crate::features::history;
+use crate::features::inside;
+use crate::features::lessons::course::Course;
+use crate::features::runs::pending::Request;
+use crate::features::runs::state::SavedRuns;
 use crate::lesson::view::View;
 use crate::model::activity::{Activity, PlaceId, Role};
-use crate::model::console::InputHistory;
-use crate::model::course::Course;
 use crate::model::panes::Pane;
 use crate::model::run::Run;
-use crate::model::runs::SavedRuns;
-use crate::model::storage::Request;
 use crate::model::surface::Surface;
 use crate::model::visit::{Place, Visit};
 use crate::model::visitor::Visitor;
@@ -17,9 +20,7 @@ use crate::shell::model::{Model, StartupInput};
 use crate::shell::runs::opening;
 use crate::shell::visit::address;
 use crate::shell::visit::reload::{self, TabMemory};
-use crate::time::{inside, origins};
-use crate::tools::chart;
-use crate::tools::history;
+use crate::timeline::origins;
 
 impl Model {
     /// Creates the model as the page loads. It opens the place that the tab remembers, or else the URL, or else the last

@@ -3,20 +3,22 @@
 use std::mem::take;
 use std::rc::Rc;
 
-use crate::activities::lesson::attempt;
-use crate::model::lecture::NamedRun;
-use crate::model::lesson::effects::LessonEffect;
-use crate::model::lesson::progress::Progress;
+use crate::features::lecture::state::NamedRun;
+use crate::features::lessons::attempt;
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::lessons::progress::Progress;
+use crate::features::runs::pending::{Request, StorageReport};
+use crate::features::runs::state::{TextHash, is_numbered};
+use crate::features::runs::storage::{
+    self, SavedWork, Storage, backup, describe_runs, is_seen, load_latest, student,
+};
+use crate::features::runs::{autosave, saved_run};
 use crate::model::msg::{Effect, Msg};
 use crate::model::page::Page;
 use crate::model::reply::{Reply, Ticket};
-use crate::model::runs::{TextHash, is_numbered};
-use crate::model::storage::{Request, StorageReport};
 use crate::model::tickets;
-use crate::run::branches::undo;
-use crate::run::storage::{self, SavedWork, Storage, backup, describe_runs, is_seen, load_latest, student};
-use crate::run::{autosave, saved_run};
 use crate::shell::model::Model;
+use crate::timeline::branches::undo;
 use crate::words::language::phrase;
 
 /// Runs a side effect. One that doesn't concern the storage does nothing.

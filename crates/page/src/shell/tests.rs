@@ -63,26 +63,26 @@ mod what_if;
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
+use crate::features::commands::console::issued::Source;
+use crate::features::commands::console::line::{CommandReply, LineContent};
+use crate::features::commands::transcript::state::ItemKey;
+use crate::features::lessons::state::LessonAction;
+use crate::features::runs::saved_run;
+use crate::features::stage::set_button::NextSetCommand;
+use crate::features::why::state::ExplainAction;
 use crate::model::action::{
     Action, Command, PageAction, RingAction, SeekAction, SelectableKind, TimeAction, ToolAction, UserAction,
 };
-use crate::model::console::issued::Source;
-use crate::model::console::line::{CommandReply, LineContent};
-use crate::model::explain::ExplainAction;
 use crate::model::input::Input;
 use crate::model::layout::{Section, Tool};
-use crate::model::lesson::LessonAction;
 use crate::model::msg::{Effect, Msg};
 use crate::model::screen::{Dialog, Theme};
-use crate::model::time::playback;
-use crate::model::transcript::ItemKey;
 use crate::page_fixture::{self, run_command_line};
 use crate::raft::{ServerId, Time};
-use crate::run::saved_run;
-use crate::run::set_button::NextSetCommand;
 use crate::shell::model::{Model, StartupInput};
 use crate::shell::update::apply as update;
 use crate::sim::statement::{ClientId, Statement};
+use crate::timeline::playback;
 use crate::words::{self, Weight};
 
 /// Plays at 60 frames per second until `holds` is true, for at most ten seconds. Returns the real

@@ -2,19 +2,19 @@
 //!
 //! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
 
-use crate::activities::live::orders;
+use crate::features::commands::console::command::page_commands;
+use crate::features::commands::console::edit::Edit;
+use crate::features::commands::console::editing;
+use crate::features::real_servers::orders;
+use crate::features::runs::autosave::{self, needs_saving};
 use crate::model::action::{Action, Command, FieldAction, HistoryAction};
-use crate::model::editing::Edit;
 use crate::model::keys;
 use crate::model::msg::Effect;
 use crate::model::press::KeyPress;
 use crate::model::run::Run;
-use crate::run::autosave::{self, needs_saving};
 use crate::script::{self, KnownNames};
 use crate::shell::model::{LastKey, Model};
 use crate::shell::saving::schedule_save;
-use crate::tools::console::command::page_commands;
-use crate::tools::console::editing;
 use std::rc::Rc;
 
 /// Longest pause between two letters of a word, in milliseconds.

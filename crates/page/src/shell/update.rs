@@ -5,48 +5,51 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson;
-use crate::activities::live::banner::Banner;
-use crate::activities::live::orders;
-use crate::activities::story::{self, Navigator};
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
-use crate::first_screen::{guide, stage};
+use crate::facts;
+use crate::features::chart::state::ChartScene;
+use crate::features::commands;
+use crate::features::compare;
+use crate::features::events;
+use crate::features::events::state::EventList;
+use crate::features::history::viewport::Scene;
+use crate::features::inside;
+use crate::features::inspector::selection::resume_after_message;
+use crate::features::lecture::notes_window::PresenterMsg;
+use crate::features::lessons;
+use crate::features::lessons::course::Course;
+use crate::features::lessons::state::LessonState;
+use crate::features::real_servers::banner::Banner;
+use crate::features::real_servers::orders;
+use crate::features::script;
+use crate::features::stage::state::Skip;
+use crate::features::story::{self, Navigator};
+use crate::features::{chart, history, screen};
+use crate::features::{guide, stage};
 use crate::model::action::Action;
 use crate::model::activity::Role;
-use crate::model::branches::StepScope;
-use crate::model::caption::CaptionText;
-use crate::model::chart::ChartScene;
 use crate::model::context::Context;
-use crate::model::course::Course;
-use crate::model::event_list::EventList;
 use crate::model::input::Input;
-use crate::model::job::{self, Job};
-use crate::model::last_statement::last_event_id;
 use crate::model::layout::{Overlay, Tool};
-use crate::model::lesson::LessonState;
 use crate::model::msg::{Effect, Msg};
 use crate::model::page::{Page, RunPage};
-use crate::model::presenter::PresenterMsg;
 use crate::model::run::Run;
-use crate::model::stage::Skip;
-use crate::model::time::playback::Pause;
-use crate::model::time::viewport::Scene;
 use crate::recording::Frame;
-use crate::run::{compare_runs, loading};
 use crate::shell::lecture::playing;
 use crate::shell::live::watching;
 use crate::shell::model::{LastKey, Model};
 use crate::shell::visit::{address, reload};
 use crate::shell::{self, actions, article, inputs, replies};
 use crate::sim::event::EventId;
-use crate::time::{inside, origins};
-use crate::tools::console::script_runner;
-use crate::tools::find::event_list;
-use crate::tools::find::selection::resume_after_message;
-use crate::tools::{chart, history, screen};
-use crate::{commands, facts};
+use crate::timeline::branches::state::StepScope;
+use crate::timeline::caption::CaptionText;
+use crate::timeline::job::{self, Job};
+use crate::timeline::last_statement::last_event_id;
+use crate::timeline::loading;
+use crate::timeline::origins;
+use crate::timeline::playback::Pause;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
 /// render.
@@ -305,7 +308,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
 }
 
 fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>) {
-    lesson::sync::sync_step(run, role, cx);
+    lessons::sync::sync_step(run, role, cx);
     story::sync(run, role, cx);
     resume_after_message(run);
     guide::sync(&mut run.guide, &mut run.playback, &run.player, cx.services.live.is_some());
@@ -326,8 +329,8 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
     history::sync(run, role, cx, wall);
     inside::sync(run, role, cx, wall);
     if Rc::ptr_eq(&run.throttled_frame.frame, &run.frame) {
-        event_list::sync(run, cx);
-        stage::transcript::sync(run, role, cx, wall.is_some());
+        events::sync(run, cx);
+        commands::transcript::sync(run, role, cx, wall.is_some());
     }
 }
 
@@ -354,14 +357,14 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
     if let Some(job) = &run.job {
         match *job {
             Job::FindStop(_) => story::waiting_press::repeat(run, role, cx),
-            Job::Compare(_) => compare_runs::run_slice(run, role, cx),
-            Job::Skip(_) => stage::skip::run_slice(run, role, cx),
+            Job::Compare(_) => compare::run_slice(run, role, cx),
+            Job::Skip(_) => commands::skip::run_slice(run, role, cx),
             Job::Seek(goal) => run.continue_seek(goal),
             Job::Script { seek: Some(goal) } => {
                 run.playback.pause(Pause::Waiting);
                 run.continue_seek(goal);
             }
-            Job::Script { seek: None } => script_runner::run_batch(run, role, cx),
+            Job::Script { seek: None } => script::run_batch(run, role, cx),
         }
         return false;
     }
@@ -370,7 +373,7 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
             return true;
         }
         let seen = last_event_id(&run.player);
-        if !lesson::show::advance(run, wall) {
+        if !lessons::show::advance(run, wall) {
             run.playback.advance(&mut run.player, wall);
         } else if !run.playback.playing {
             Navigator::new(run, role, cx).arrive_at_once();

@@ -7,7 +7,7 @@ use crate::chart::{Chart, Height, LatencyRange, Options};
 use crate::diagram::svg::Paint;
 use crate::figures::clients::{ClientRecord, TimeRange};
 use crate::ui::draw::measure::use_size;
-use crate::ui::view::console::sentence;
+use crate::ui::view::commands::sentence;
 
 /// Each chart is at least so many pixels wide, or else the two are stacked.
 const MIN_WIDTH_SIDE_BY_SIDE: f64 = 480.0;

@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use crate::figures::clients::TimeRange;
 use crate::raft::Time;
-use crate::ui::state::model::chart::ChartAction;
+use crate::ui::state::features::chart::describe_bad_range;
+use crate::ui::state::features::chart::state::ChartAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::tools::chart::describe_bad_range;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 

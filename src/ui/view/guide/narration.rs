@@ -8,7 +8,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
-use crate::ui::state::model::stops::{Control, Stops};
+use crate::ui::state::features::guide::stops::state::{Control, Stops};
 use crate::ui::view::stage::use_measure;
 
 /// The room under the letters of a line, in pixels. If no more than this is out of sight, the text has been read.

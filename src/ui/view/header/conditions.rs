@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::popover::use_popover;
 use crate::sim::settings::Share;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::first_screen::stage::network::Choice;
+use crate::ui::state::features::stage::network::Choice;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::phrase;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::popover::use_popover;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::model::stops::{Control, Stop, Stops};
+use crate::ui::state::features::guide::stops::state::{Control, Stop, Stops};
 use crate::ui::view::guide::narration::{draw_control, on_press};
 use crate::words::language::phrase;
 

@@ -7,7 +7,7 @@ use crate::raft::log::Entry;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::ui::base::clock;
-use crate::ui::state::tools::picture::cells::{Cell, log};
+use crate::ui::state::features::pictures::cells::{Cell, log};
 use crate::why::entry::{Copy, EntryStatus, entry_status};
 use crate::words;
 use crate::words::language::phrase;

@@ -4,13 +4,13 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::script::Script;
+use crate::ui::state::features::runs::state::RunsAction;
+use crate::ui::state::features::script::link::describe_errors;
+use crate::ui::state::features::script::state::ScriptDraft;
 use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::RunsAction;
-use crate::ui::state::model::script_runner::ScriptDraft;
-use crate::ui::state::tools::script_link::describe_errors;
 use crate::ui::view::button::button;
-use crate::ui::view::console::sentence;
+use crate::ui::view::commands::sentence;
 use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.

@@ -13,7 +13,7 @@ use crate::foreign::log::{ServerId, StepId};
 use crate::foreign::palette::Palette;
 use crate::raft::{Term, Time};
 use crate::ui::draw::measure::use_size;
-use crate::ui::view::diagram::{forward, raw_svg};
+use crate::ui::view::history::{forward, raw_svg};
 
 /// The first line that is laid out is a multiple of this number, so that the layout doesn't shift each time the user
 /// steps to the next line.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::ViewerMsg;
 use crate::foreign::Run;
 use crate::foreign::log::StepId;
-use crate::ui::state::model::stops::{Control, Stop, Stops};
+use crate::ui::state::features::guide::stops::state::{Control, Stop, Stops};
 
 /// Returns the stops at the step `now`. `opening` is the step at which the log opened.
 pub(super) fn of(run: &Run, now: StepId, opening: StepId) -> Stops<ViewerMsg> {

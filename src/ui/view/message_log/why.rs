@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::foreign::log::StepId;
 use crate::foreign::{Fault, Hint, Run, Verdict};
-use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::features::lessons::link::Link;
 
 /// The number of lines that show how names were matched.
 const MAX_MATCHINGS: usize = 12;

@@ -8,7 +8,7 @@ use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::glyph::server::StateMark;
-use crate::ui::state::run::zone::Zone;
+use crate::ui::state::features::stage::zone::Zone;
 use crate::ui::view::ring::Props;
 use crate::ui::view::ring::bar::BarAction;
 use crate::ui::view::ring::groups::Groups;

@@ -12,7 +12,7 @@ use crate::ui::draw::geometry::{Lane, Plan, Size, progress};
 use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::message::{Form, hue_of, lost, lost_word_box};
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
-use crate::ui::state::model::time::lost::LostMark;
+use crate::ui::state::timeline::lost::LostMark;
 use crate::ui::view::ring::scenery::{Scenery, place_barriers};
 
 /// The width and height of a lost message and of a lost heartbeat, at scale 1.

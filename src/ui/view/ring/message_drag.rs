@@ -10,7 +10,7 @@ use crate::sim::statement::Statement;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::{MIN_TOUCH_SIZE, Point};
 use crate::ui::draw::glyph::server::StateMark;
-use crate::ui::state::run::zone::Zone;
+use crate::ui::state::features::stage::zone::Zone;
 use crate::ui::view::ring::gesture::Stage;
 use crate::ui::view::ring::scene::FlightMark;
 use crate::words;

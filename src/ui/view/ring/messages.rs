@@ -18,7 +18,7 @@ use crate::ui::draw::geometry::{Lane, MIN_TOUCH_SIZE, Plan, Point, Size, TIMER_R
 use crate::ui::draw::glyph::message::{EntryLabel, Form, Shape, duplicate_outline, held_badge, hue_of};
 use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
-use crate::ui::state::model::time::lost::{self, MAX_DETAILED_MESSAGES};
+use crate::ui::state::timeline::lost::{self, MAX_DETAILED_MESSAGES};
 use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::message_dots::MessageDots;
 use crate::ui::view::ring::scene::{FlightMark, TimerMark};

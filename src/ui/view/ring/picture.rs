@@ -18,7 +18,7 @@ use crate::ui::draw::geometry::{Lane, Plan, Point, Size};
 use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::message::EntryLabel;
 use crate::ui::draw::glyph::px;
-use crate::ui::state::model::time::lost::LostMark;
+use crate::ui::state::timeline::lost::LostMark;
 use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::hints::Hints;

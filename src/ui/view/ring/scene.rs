@@ -23,7 +23,7 @@ use crate::ui::draw::glyph::client::{ClientMark, fit_words};
 use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark};
 use crate::ui::draw::glyph::votes::Votes;
-use crate::ui::state::model::lesson::requests::UpcomingRequest;
+use crate::ui::state::features::lessons::requests::UpcomingRequest;
 use crate::ui::view::ring::wording::{Wording, describe_call};
 use crate::words;
 use crate::words::language::phrase;

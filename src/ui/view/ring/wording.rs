@@ -10,7 +10,7 @@ use crate::store::{Command, Response, shown};
 use crate::story::commands::{keep_words, name_kind};
 use crate::story::outsider_label;
 use crate::ui::draw::glyph::client::ClientMark;
-use crate::ui::state::tools::picture::cells::log;
+use crate::ui::state::features::pictures::cells::log;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 

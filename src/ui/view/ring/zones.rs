@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::ui::draw::geometry::lane::Lane;
 use crate::ui::draw::geometry::{MIN_TOUCH_SIZE, Plan, Point};
 use crate::ui::draw::glyph::px;
-use crate::ui::state::run::zone::Zone;
+use crate::ui::state::features::stage::zone::Zone;
 
 /// The width of a zone, and its width on a phone.
 const WIDTH: f64 = 96.0;

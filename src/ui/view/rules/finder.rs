@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::search::{
+use crate::ui::state::features::rules::state::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchAction, SearchState, SearchStatus, with_separators,
 };
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::drop_down::DropDown;
 use crate::words::language::{name_rule, phrase};
 

@@ -10,13 +10,13 @@ use yew::prelude::*;
 
 use crate::ui::base::clock;
 use crate::ui::browser::{canvas, files, printing};
-use crate::ui::state::first_screen::stops;
+use crate::ui::state::features::guide::stops;
+use crate::ui::state::features::pictures::animation::{self, Animation};
+use crate::ui::state::features::pictures::palette::{self, Palette};
+use crate::ui::state::features::pictures::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
+use crate::ui::state::features::pictures::{Title, stage, svg_document};
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::shell::film::{self, Film, Medium, Shot};
-use crate::ui::state::tools::picture::animation::{self, Animation};
-use crate::ui::state::tools::picture::palette::{self, Palette};
-use crate::ui::state::tools::picture::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
-use crate::ui::state::tools::picture::{Title, stage, svg_document};
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::share::handout::{Handout, HandoutPage};
 use crate::ui::view::share::studio::{Studio, blank_ring};

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use crate::raft::log::Payload;
-use crate::ui::state::activities::lesson::slide;
-use crate::ui::state::activities::slide::SlideSubject;
+use crate::ui::state::features::lessons::slide;
+use crate::ui::state::features::slide::SlideSubject;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::view::lesson::{self, links};
+use crate::ui::view::lessons::{self, links};
 use crate::words::language::phrase;
 
 /// Draws the footer's asides: the remark that ends a conclusion, what the step assumes, and the key to the logs.
@@ -18,8 +18,8 @@ pub(crate) fn asides(page: &RunPage, subject: SlideSubject, send: &Callback<Msg>
     html! {
         <>
             if let Some(remark) = remark {
-                <p class="slide-aside" onclick={move |event| links::handle_click(&event, &send)}>{ lesson::prose(remark) }</p>
-            } else if let Some(assumed) = lesson::options::describe_for_footer(page) {
+                <p class="slide-aside" onclick={move |event| links::handle_click(&event, &send)}>{ lessons::prose(remark) }</p>
+            } else if let Some(assumed) = lessons::options::describe_for_footer(page) {
                 <p class="slide-aside">{ assumed }</p>
             }
             if subject.has_logs() && has_flags(page) {

@@ -11,14 +11,14 @@ use crate::story::log::key_name;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::draw::motion::AnimatedStyle;
-use crate::ui::state::activities::slide::is_open as is_slide;
-use crate::ui::state::first_screen::guide;
+use crate::ui::state::features::guide;
+use crate::ui::state::features::slide::is_open as is_slide;
+use crate::ui::state::features::stage::state::SkipTarget;
+use crate::ui::state::features::story::notes;
 use crate::ui::state::model::action::{Action, TimeAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::model::stage::SkipTarget;
-use crate::ui::state::time::notes;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ui::base::moment::Moment;
-use crate::ui::state::model::event_list::{EventList, RowPosition};
+use crate::ui::state::features::events::state::{EventList, RowPosition};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::view::events::{self, Events};

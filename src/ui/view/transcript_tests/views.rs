@@ -14,12 +14,12 @@ use crate::story::sides::sides;
 use crate::story::tallies::Tallies;
 use crate::story::{self, Diagnosis};
 use crate::ui::draw::glyph::label::Line;
-use crate::ui::state::first_screen::guide;
-use crate::ui::state::first_screen::stage::answers;
-use crate::ui::state::model::console::answer::describe_call;
+use crate::ui::state::features::commands::answers;
+use crate::ui::state::features::commands::console::answer::describe_call;
+use crate::ui::state::features::commands::transcript::state::Answer;
+use crate::ui::state::features::guide;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::run::Run;
-use crate::ui::state::model::transcript::Answer;
 use crate::ui::view::ring::labels::tests::lay_out;
 use crate::why::{self, Subject};
 

@@ -6,12 +6,12 @@ use crate::sim::statement::Statement;
 use crate::story::Diagnosis;
 use crate::story::advice::{Proposals, Repair};
 use crate::ui::base::moment::Moment;
-use crate::ui::state::first_screen::guide::short_answer::{offers_new_run, propose_repairs};
+use crate::ui::state::features::guide::short_answer::{offers_new_run, propose_repairs};
 use crate::ui::state::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::view::button::button;
-use crate::ui::view::console::sentence;
+use crate::ui::view::commands::sentence;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 

@@ -1,20 +1,20 @@
 //! What each action needs, and which locks forbid it. A new action or a new lock gets its line here.
 
 use super::{Awaited, Owner};
+use crate::features::commands::console::edit::Edit;
+use crate::features::compare::state::WhatIfAction;
+use crate::features::events::state::EventListAction;
+use crate::features::lessons::state::LessonAction;
+use crate::features::log_editor::state::LogEditorAction;
+use crate::features::puzzles::state::PuzzleAction;
+use crate::features::rules::state::SearchAction;
+use crate::features::runs::state::RunsAction;
 use crate::model::action::{
     Action, Command, FieldAction, OpenAction, SeekAction, StoryAction, TimeAction, ToolAction,
 };
-use crate::model::compare_runs::WhatIfAction;
-use crate::model::editing::Edit;
-use crate::model::event_list::EventListAction;
 use crate::model::layout::Tool;
-use crate::model::lesson::LessonAction;
-use crate::model::log_editor::LogEditorAction;
 use crate::model::panes::Pane;
-use crate::model::puzzles::PuzzleAction;
-use crate::model::runs::RunsAction;
 use crate::model::screen::Dialog;
-use crate::model::search::SearchAction;
 use crate::recording::link::locks::Lock;
 
 /// What an action needs of the open activity.

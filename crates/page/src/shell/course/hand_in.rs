@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::activities::lesson::{attempt, homework};
+use crate::features::lessons::course::Course;
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::lessons::state::HandInAction;
+use crate::features::lessons::student::{Student, StudentId};
+use crate::features::lessons::{attempt, homework};
+use crate::features::runs::pending::Request;
 use crate::lesson::hand_in::MAX_IDENTITY_CHARS;
-use crate::model::course::Course;
-use crate::model::lesson::HandInAction;
-use crate::model::lesson::effects::LessonEffect;
-use crate::model::lesson::student::{Student, StudentId};
 use crate::model::msg::Effect;
-use crate::model::storage::Request;
 use crate::shell::model::Model;
 use crate::shell::update::finish;
 

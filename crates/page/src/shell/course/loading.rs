@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::steps;
+use crate::features::lessons::data;
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::lessons::link::is_safe_name;
+use crate::features::lessons::state::LoadState;
+use crate::features::lessons::steps;
 use crate::lesson::data::{ALL_CHALLENGES, OWN_COURSE_START};
-use crate::model::lesson::effects::LessonEffect;
-use crate::model::lesson::link::is_safe_name;
-use crate::model::lesson::{LoadState, data};
 use crate::model::msg::Effect;
 use crate::shell::course::{results, review};
 use crate::shell::model::Model;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::steps;
+use crate::features::lessons::link::{Homework, Link};
+use crate::features::lessons::state::{LessonState, LoadState};
+use crate::features::lessons::steps;
 use crate::model::activity::{Activity, Move};
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::link::{Homework, Link};
-use crate::model::lesson::{LessonState, LoadState};
 use crate::shell::course::loading::fetch;
 use crate::shell::model::Model;
 

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::model::course::Course;
+use crate::features::lessons::course::Course;
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::runs::pending::Request;
+use crate::features::runs::storage::backup;
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::storage::Request;
-use crate::run::storage::backup;
 use crate::shell::model::Model;
 use crate::words::language::phrase;
 

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use crate::features::lessons::course::{Course, Results};
+use crate::features::lessons::state::{LoadState, MarksAction};
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::marks::{Choices, Judgement, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{Class, Rejection, Source, decode_utf8};
-use crate::model::course::{Course, Results};
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::{LoadState, MarksAction};
 use crate::model::msg::Effect;
 use crate::shell::course::loading::fetch;
 use crate::shell::course::{opening, student_solution};

@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::renaming::rename_servers;
+use crate::features::lessons::course::Review;
+use crate::features::lessons::data;
+use crate::features::lessons::link::Link;
+use crate::features::lessons::renaming::rename_servers;
+use crate::features::lessons::state::{LessonState, LoadState};
 use crate::lesson::data::Part;
 use crate::model::activity::Activity;
-use crate::model::course::Review;
-use crate::model::lesson::link::Link;
-use crate::model::lesson::{LessonState, LoadState, data};
 use crate::shell::course::loading::fetch;
 use crate::shell::course::opening;
 use crate::shell::model::Model;

@@ -1,17 +1,17 @@
 //! Plays a student's result code as a story, with a stop at each action.
 
+use crate::features::lessons::course::Results;
 use crate::lesson::Stage;
 use crate::lesson::code::Code;
 use crate::lesson::marks::name_or_number;
 use crate::lesson::verdict::Confirmed;
 use crate::model::activity::{Activity, Role, Story};
-use crate::model::course::Results;
 use crate::model::run::Run;
 use crate::recording::{Player, Recording, Timed};
 use crate::script::print_span;
 use crate::shell::model::Model;
 use crate::sim::statement::Statement;
-use crate::time::seek::BEGINNING;
+use crate::timeline::seek::BEGINNING;
 use crate::words::language::{Phrase, phrase};
 
 /// Opens the submission at this position, if it is confirmed.

@@ -1,7 +1,7 @@
 //! Dispatches the messages about lessons.
 
-use crate::activities::lesson::steps;
-use crate::model::lesson::LessonAction;
+use crate::features::lessons::state::LessonAction;
+use crate::features::lessons::steps;
 use crate::shell::course::{loading, opening, results, review};
 use crate::shell::model::Model;
 use crate::shell::saving;

@@ -5,34 +5,34 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::{show, steps};
-use crate::activities::{puzzles, story};
 use crate::base::direction::Direction;
+use crate::features::compare;
+use crate::features::compare::state::OtherRun;
+use crate::features::lecture::item::Item;
+use crate::features::lecture::items;
+use crate::features::lecture::plan;
+use crate::features::lecture::state::{Arrival, Cursor, LectureAction};
+use crate::features::lessons::link::Link;
+use crate::features::lessons::state::LessonState;
+use crate::features::lessons::{show, steps};
+use crate::features::runs::pending::Request;
+use crate::features::story::notes;
+use crate::features::{puzzles, story};
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId, Role};
-use crate::model::compare_runs::OtherRun;
 use crate::model::context::Context;
-use crate::model::lecture::item::Item;
-use crate::model::lecture::{Arrival, Cursor, LectureAction};
-use crate::model::lesson::LessonState;
-use crate::model::lesson::link::Link;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::page::{ActivityRef, Page};
-use crate::model::plan;
+use crate::model::route::Target;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
-use crate::model::storage::Request;
 use crate::raft::Time;
 use crate::recording::link::locks::Lock;
-use crate::run::compare_runs;
 use crate::shell::course::{opening, preview};
 use crate::shell::model::Model;
 use crate::shell::{exercises, saving, sharing};
 use crate::stored::comparison::{ComparisonBookmark, StoredOtherRun, StoredStop, StoredView};
-use crate::time::notes;
-use crate::tools::lecture::items;
-use crate::tools::route::Target;
 use crate::words::language::phrase;
 
 /// Presents a plan from its first item, or from the step that the address names.
@@ -279,7 +279,7 @@ fn enter(model: &mut Model, direction: Direction) {
         };
         let other = OtherRun::from_change(&change).into();
         let comparison = ComparisonBookmark { other, stop, view: StoredView::Rings, what_if: None };
-        model.with_run(|run, role, cx| compare_runs::bookmark::restore(run, role, cx, &comparison));
+        model.with_run(|run, role, cx| compare::bookmark::restore(run, role, cx, &comparison));
         if model.place.screen.dialog != Some(Dialog::Comparison)
             && matches!(comparison.other, StoredOtherRun::Branches(..))
         {
@@ -299,11 +299,10 @@ fn enter_run(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direct
 }
 
 pub(crate) fn go_to_compared_stop(run: &mut Run, role: &Role, cx: &mut Context, number: usize) {
-    let Some(mut comparison) = cx.page(run, role).comparison_shown().map(compare_runs::bookmark::write)
-    else {
+    let Some(mut comparison) = cx.page(run, role).comparison_shown().map(compare::bookmark::write) else {
         return;
     };
     comparison.what_if = None;
     comparison.stop = number.checked_sub(1).map_or(StoredStop::Beginning, StoredStop::Caption);
-    compare_runs::bookmark::restore(run, role, cx, &comparison);
+    compare::bookmark::restore(run, role, cx, &comparison);
 }

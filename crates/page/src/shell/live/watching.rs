@@ -2,24 +2,25 @@
 
 use std::mem::take;
 
-use crate::activities::live::highlight;
-use crate::activities::live::tracking::{is_of_this_cluster, shows_real_run};
+use crate::features::real_servers::highlight;
+use crate::features::real_servers::state::{Connection, Loading, Tracking};
+use crate::features::real_servers::tracking::{is_of_this_cluster, shows_real_run};
+use crate::features::runs::autosave;
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Role};
-use crate::model::branches::{BranchAction, UndoStep};
 use crate::model::context::Context;
-use crate::model::live::{Connection, Loading, Tracking};
 use crate::model::notice::Notice;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
-use crate::model::time::playback::REAL_TIME;
 use crate::raft::{Micros, Time};
 use crate::recording::{Feed, Player};
-use crate::run::{autosave, branches};
 use crate::shell::live::{report_difference, warn};
 use crate::shell::model::Model;
 use crate::shell::saving;
 use crate::sim::real::RealEvent;
+use crate::timeline::branches;
+use crate::timeline::branches::state::{BranchAction, UndoStep};
+use crate::timeline::playback::REAL_TIME;
 use crate::words::language::phrase;
 
 /// The milliseconds of a frame that go into playing, on screen and off screen.

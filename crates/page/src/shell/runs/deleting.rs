@@ -1,19 +1,19 @@
-//! Deletes runs in a way that can be undone. `run/storage/deleted.rs` keeps them meanwhile.
+//! Deletes runs in a way that can be undone. `features/runs/storage/deleted.rs` keeps them meanwhile.
 
+use crate::features::lecture::item::LectureEdit;
+use crate::features::runs::NewPace;
+use crate::features::runs::pending::{DeletedRun, Reopening, Request};
+use crate::features::runs::saved_run;
+use crate::features::runs::state::{RunsAction, show_name};
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Move;
-use crate::model::lecture::item::LectureEdit;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::first_setup;
-use crate::model::runs::{RunsAction, show_name};
-use crate::model::storage::{DeletedRun, Reopening, Request};
-use crate::run::branches::undo::find_position;
-use crate::run::saved_run;
 use crate::shell::model::Model;
 use crate::shell::runs::start_new_run;
 use crate::shell::saving::schedule_save;
-use crate::tools::runs::NewPace;
+use crate::timeline::branches::undo::find_position;
 use crate::words::language::phrase;
 
 pub fn delete(model: &mut Model, name: String) {

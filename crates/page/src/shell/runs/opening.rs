@@ -1,34 +1,35 @@
 //! Opens a text as a saved run or as a script. On an error the current run stays open.
 
-use crate::activities::lesson::subject;
 use crate::examples::EXAMPLES;
+use crate::features::commands::console::line::LineContent;
+use crate::features::lecture::state::Arrival;
+use crate::features::lessons::subject;
+use crate::features::runs::NewPace;
+use crate::features::runs::file_kind::FileKind;
+use crate::features::runs::saved_run;
+use crate::features::runs::state::{RunsAction, show_name};
+use crate::features::script;
+use crate::features::script::link;
+use crate::features::script::state::{ScriptDraft, ScriptRunner};
+use crate::features::story::notes;
 use crate::model::action::Action;
 use crate::model::activity::Role;
-use crate::model::console::line::LineContent;
 use crate::model::context::Context;
 use crate::model::layout::LibraryTab;
-use crate::model::lecture::Arrival;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
-use crate::model::runs::{RunsAction, show_name};
 use crate::model::screen::Dialog;
-use crate::model::script_runner::{ScriptDraft, ScriptRunner};
 use crate::recording::ReadError;
 use crate::recording::saved::{LoadError, SavedRun};
-use crate::run::notes::open_story;
-use crate::run::{loading, saved_run};
-use crate::script::{self, Script};
+use crate::script::{Script, parse_lines};
 use crate::shell::course::progress_file;
 use crate::shell::lecture::playing;
 use crate::shell::model::Model;
 use crate::shell::runs::open_free_play;
 use crate::shell::saving::{may_leave, schedule_save};
 use crate::shell::{scenarios, sharing};
-use crate::time::notes;
-use crate::tools::console::script_runner;
-use crate::tools::runs::NewPace;
-use crate::tools::runs::file_kind::FileKind;
-use crate::tools::script_link;
+use crate::timeline::loading;
+use crate::timeline::notes::open_story;
 use crate::words::language::phrase;
 
 /// Reopens the run from the last visit, if there is one.
@@ -82,7 +83,7 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
 
 /// Opens a script as a new run. Returns `false` if the open run can't be left.
 fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<bool, String> {
-    let script = script_runner::read_case(script, 0)?;
+    let script = script::read_case(script, 0)?;
     if let Some((_, why)) = script.failed {
         return Err(why);
     }
@@ -90,7 +91,7 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
         return Ok(false);
     }
     let opened = model.try_with_run(|run, role, cx| {
-        script_runner::open_case(run, role, cx, script)?;
+        script::open_case(run, role, cx, script)?;
         match name {
             Some(name) => run.name = cx.visitor.saved_runs.unique_name(&name),
             // The user chose the settings in a form, and has never seen the script that was made from them.
@@ -120,7 +121,7 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         ));
         return;
     }
-    let editable = text.as_ref().ok().filter(|text| text.len() <= script_link::MAX_SCRIPT_BYTES).cloned();
+    let editable = text.as_ref().ok().filter(|text| text.len() <= link::MAX_SCRIPT_BYTES).cloned();
     if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept, arrival.clone())) {
         // The next press of the clicker goes on after the run that can't be opened.
         if let Some(arrival) = arrival.filter(|arrival| !arrival.is_start) {
@@ -189,7 +190,7 @@ fn open_text(
             open_story(run, role, cx);
             notes::open_at_first(run, role, cx);
         } else {
-            script_runner::open_story_at_end(run, role, cx);
+            script::open_story_at_end(run, role, cx);
         }
     });
     arrival.into_iter().for_each(|arrival| playing::arrive(model, arrival, previous));
@@ -215,7 +216,7 @@ fn read(text: &str) -> Result<Content, String> {
         Err(LoadError::Newer(why)) => Err(phrase!("open.newer", why = why.to_string()).to_string()),
         Err(LoadError::Unread(ReadError::NoScript(_))) => Err(describe_unreadable(text)),
         Err(LoadError::Unread(ReadError::OnlyScript(_))) => {
-            Ok(Content::Script(Box::new(script_runner::read_case(text, 0)?)))
+            Ok(Content::Script(Box::new(script::read_case(text, 0)?)))
         }
     }
 }
@@ -223,14 +224,10 @@ fn read(text: &str) -> Result<Content, String> {
 /// Says why a text is no valid script, and names all its wrong lines.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_unreadable(text: &str) -> String {
-    let has_statement = text.lines().any(|line| script::parse_lines(line).is_ok_and(|it| !it.is_empty()));
+    let has_statement = text.lines().any(|line| parse_lines(line).is_ok_and(|it| !it.is_empty()));
     match Script::parse(text) {
         Err(all) if has_statement || all.errors.len() > 1 => {
-            format!(
-                "{}\n{}",
-                phrase!("open.wrong_lines", n = all.errors.len()),
-                script_link::describe_errors(&all)
-            )
+            format!("{}\n{}", phrase!("open.wrong_lines", n = all.errors.len()), link::describe_errors(&all))
         }
         Err(all) => {
             let (error, line) = &all.errors[0];
@@ -251,7 +248,7 @@ fn open(
 ) -> Result<(), String> {
     match content {
         Content::Run(recording) => loading::open_saved_run(run, role, cx, &recording)?,
-        Content::Script(script) => script_runner::open_case(run, role, cx, *script)?,
+        Content::Script(script) => script::open_case(run, role, cx, *script)?,
     }
     subject::keep_comments(run, text);
     Ok(())

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
+use crate::features::commands::console::line::LineContent;
+use crate::features::lessons::course::Course;
+use crate::features::lessons::progress::Progress;
+use crate::features::runs::autosave;
+use crate::features::runs::pending::StorageReport;
+use crate::features::runs::state::show_name;
+use crate::features::runs::storage::{backup, is_seen};
 use crate::model::action::{Action, OpenAction};
-use crate::model::console::line::LineContent;
-use crate::model::course::Course;
-use crate::model::lesson::progress::Progress;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::page::{Page, RunPage};
-use crate::model::runs::show_name;
-use crate::model::storage::StorageReport;
-use crate::run::autosave;
-use crate::run::storage::{backup, is_seen};
 use crate::shell::course::{hand_in, progress_file};
 use crate::shell::lecture::playing;
 use crate::shell::model::Model;

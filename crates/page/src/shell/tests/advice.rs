@@ -5,17 +5,18 @@ use super::*;
 use crate::base::selection::Selection;
 use crate::facts::prospects::Doubt;
 use crate::facts::{self, Reply};
-use crate::first_screen::guide::short_answer::{ShortAnswer, propose_repairs};
-use crate::first_screen::stage::{answers, menu};
+use crate::features::commands::answers;
+use crate::features::commands::transcript::state::Answer;
+use crate::features::guide::short_answer::{ShortAnswer, propose_repairs};
+use crate::features::lessons::link::Link;
+use crate::features::search;
+use crate::features::stage::menu;
 use crate::model::action::{Command, ToolAction};
 use crate::model::layout::Section;
-use crate::model::lesson::link::Link;
-use crate::model::transcript::Answer;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Ends;
 use crate::story::Diagnosis;
 use crate::story::advice::Repair;
-use crate::tools::find::palette;
 use crate::words;
 
 pub(super) fn run_lines(model: &mut Model, lines: &str) {
@@ -234,7 +235,7 @@ fn a_followers_menu_sends_it_a_write_and_the_answer_names_the_leader() {
     assert_eq!(newest_answer(&model).detail, "S2 doesn't lead, and says that S1 does.");
     for query in ["write to a follower", "redirect"] {
         assert!(
-            palette::best_match(&model.page(), query).is_some_and(|it| it.starts_with("Write to S")),
+            search::best_match(&model.page(), query).is_some_and(|it| it.starts_with("Write to S")),
             "{query}"
         );
     }

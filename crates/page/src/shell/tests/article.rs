@@ -2,8 +2,8 @@
 
 use super::assignment::notice;
 use super::*;
+use crate::features::article::ArticleMsg;
 use crate::model::action::Action;
-use crate::model::article::ArticleMsg;
 use crate::model::input::Input;
 use crate::page_fixture;
 

@@ -1,20 +1,20 @@
 //! Tests of branches, undo, comparisons, scrubbing and links.
 
 use super::*;
+use crate::features::compare::state::CompareAction;
+use crate::features::lecture::item::Item;
+use crate::features::runs::saved_run;
+use crate::features::runs::state::RunsAction;
+use crate::features::share::state::{LinkOption, ShareAction};
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction, UserAction};
-use crate::model::branches::BranchAction;
-use crate::model::compare_runs::CompareAction;
-use crate::model::lecture::item::Item;
 use crate::model::msg::Msg;
-use crate::model::runs::RunsAction;
-use crate::model::sharing::{LinkOption, ShareAction};
-use crate::model::time::playback::Pace;
 use crate::page_fixture;
 use crate::recording::link::Link;
 use crate::recording::saved::{LoadError, SavedBranch};
 use crate::recording::{Origin, Recording};
-use crate::run::saved_run;
 use crate::sim::statement::Setup;
+use crate::timeline::branches::state::BranchAction;
+use crate::timeline::playback::Pace;
 
 fn fork(model: &mut Model, fork: BranchAction) {
     update(model, Action::Branch(fork));

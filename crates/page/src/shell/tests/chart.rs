@@ -2,16 +2,16 @@
 
 use super::terminal::{enter_all, five_servers};
 use super::*;
+use crate::features::chart::state::ChartAction;
+use crate::features::compare::state::{CompareAction, ComparedView};
+use crate::features::share::state::ShareAction;
+use crate::features::{chart, history};
 use crate::figures::clients::{Summary, TimeRange};
 use crate::model::action::{Action, OpenAction, SeekAction, ToolAction};
-use crate::model::chart::ChartAction;
-use crate::model::compare_runs::{CompareAction, ComparedView};
 use crate::model::layout::{Picture, Tool};
 use crate::model::panes::Pane;
-use crate::model::sharing::ShareAction;
 use crate::raft::Micros;
 use crate::recording::Player;
-use crate::tools::{chart, history};
 
 const DEAD: [&str; 3] = ["kill S1", "kill S2", "kill S3"];
 

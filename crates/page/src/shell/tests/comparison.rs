@@ -3,17 +3,17 @@
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::facts;
-use crate::first_screen::stops::offer_figure_8;
+use crate::features::compare::bookmark;
+use crate::features::compare::state::{CompareAction, RunComparison, WhatIfAction};
+use crate::features::guide::stops::offer_figure_8;
+use crate::features::story::notes;
 use crate::model::action::{Action, OpenAction, StoryAction, TimeAction, ToolAction};
-use crate::model::compare_runs::{CompareAction, RunComparison, WhatIfAction};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
 use crate::recording::Player;
 use crate::recording::link::locks::Locks;
-use crate::run::compare_runs::bookmark;
 use crate::sim::event::Trigger;
-use crate::time::notes;
 
 const NEXT: Action = Action::GoToStop(Direction::Onward);
 const BACK: Action = Action::GoToStop(Direction::Back);

@@ -3,19 +3,21 @@
 use std::collections::BTreeSet;
 
 use super::*;
-use crate::activities::lesson::LoadState;
-use crate::activities::practice::controls::tell_mistake;
 use crate::decide::{Case, Decision, HARMS, Knowledge, LEARNER, SENDER, Topic};
-use crate::first_screen::stops;
+use crate::features::be_a_server::controls::tell_mistake;
+use crate::features::be_a_server::state::{Asked, Given, PracticeAction};
+use crate::features::guide::stops;
+use crate::features::lessons::LoadState;
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::lessons::link::Link;
+use crate::features::puzzles::state::Disclosure;
+use crate::features::search;
+use crate::features::story::notes;
 use crate::long_runs::sized;
 use crate::model::action::{Action, PageAction};
 use crate::model::activity::Role;
 use crate::model::input::Input;
-use crate::model::lesson::effects::LessonEffect;
-use crate::model::lesson::link::Link;
-use crate::model::practice::{Asked, Given, PracticeAction};
 use crate::model::press::{Focus, KeyPress};
-use crate::model::puzzles::Disclosure;
 use crate::model::reply::Reply;
 pub(super) use crate::page_fixture::deliver_bank;
 use crate::page_fixture::{
@@ -24,8 +26,6 @@ use crate::page_fixture::{
 use crate::raft::rules::Rule;
 use crate::shell::visit::address;
 use crate::story::audit;
-use crate::time::notes;
-use crate::tools::find::palette;
 
 const NEXT: Action = Action::GoToStop(Direction::Onward);
 const BACK: Action = Action::GoToStop(Direction::Back);
@@ -372,7 +372,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
 #[test]
 fn the_search_field_finds_it() {
     for words in ["guess", "be a server"] {
-        let found = palette::best_match(&new_model().page(), words).unwrap();
+        let found = search::best_match(&new_model().page(), words).unwrap();
         assert!(found.starts_with("Be a server"), "{words}: {found}");
     }
 }

@@ -4,17 +4,17 @@ use proptest::prelude::*;
 
 use super::stage::enter;
 use super::*;
-use crate::first_screen::demo_editor as editor;
+use crate::features::demo::editor;
+use crate::features::demo::state::{DemoAction, Draft};
+use crate::features::events::state::EventListAction;
+use crate::features::share::state::ShareAction;
+use crate::features::story::notes::{self, slide};
 use crate::model::action::{Action, OpenAction, StoryAction};
-use crate::model::branches::BranchAction;
-use crate::model::demo::{DemoAction, Draft};
-use crate::model::event_list::EventListAction;
-use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 use crate::recording::{Moment, Player, Recording};
 use crate::shell::storage;
 use crate::shell::tests::activities::memory_storage::MemoryStorage;
-use crate::time::notes::{self, slide};
+use crate::timeline::branches::state::BranchAction;
 
 const SCRIPT: [&str; 9] = [
     "run 400ms",

@@ -8,36 +8,38 @@ use rand_pcg::Pcg32;
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::export::Form;
-use crate::first_screen::stage::{answers, faults, log_editor, menu, network};
+use crate::features::commands::answers;
+use crate::features::commands::console::edit::Edit;
+use crate::features::compare::state::CompareAction;
+use crate::features::events::filter::Filter;
+use crate::features::events::state::EventListAction;
+use crate::features::log_editor;
+use crate::features::log_editor::state::LogEditorAction;
+use crate::features::pictures::palette::LIGHT;
+use crate::features::pictures::{self, VIEWS};
+use crate::features::puzzles::state::PuzzleAction;
+use crate::features::rules::state::SearchAction;
+use crate::features::runs::plan::Plan;
+use crate::features::runs::state::RunsAction;
+use crate::features::script::state::ScriptAction;
+use crate::features::search::action::PaletteAction;
+use crate::features::share::state::{LinkOption, ShareAction};
+use crate::features::stage::{faults, menu, network};
 use crate::long_runs::sized;
 use crate::model::action::{
     Action, Command, FieldAction, OpenAction, PageAction, RingAction, SeekAction, SelectableKind, ToolAction,
 };
-use crate::model::branches::BranchAction;
-use crate::model::compare_runs::CompareAction;
-use crate::model::editing::Edit;
-use crate::model::event_list::EventListAction;
-use crate::model::event_list::filter::Filter;
 use crate::model::keys::ACTIONS;
-use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
-use crate::model::palette::PaletteAction;
-use crate::model::puzzles::PuzzleAction;
 use crate::model::reply::Reply;
-use crate::model::runs::RunsAction;
-use crate::model::script_runner::ScriptAction;
-use crate::model::search::SearchAction;
-use crate::model::sharing::{LinkOption, ShareAction};
 use crate::puzzle::{Guess, Run, Solution};
 use crate::raft::rules::RULES;
 use crate::recording::link::locks::Lock;
-use crate::run::plan::Plan;
 use crate::script::presets::PRESETS;
 use crate::script::settings::SETTINGS;
 use crate::sim::event::EventId;
 use crate::story::Action as Button;
-use crate::tools::picture::palette::LIGHT;
-use crate::tools::picture::{self, VIEWS};
+use crate::timeline::branches::state::BranchAction;
 
 const MESSAGES_PER_DIALOG: usize = 8;
 
@@ -383,7 +385,7 @@ fn prepare_views(model: &Model) {
     let Some(page) = model.page().with_run() else { return };
     answers::latest(&page);
     for &(view, _) in VIEWS {
-        picture::drawing(&page, view, &LIGHT);
+        pictures::drawing(&page, view, &LIGHT);
     }
 }
 

@@ -1,14 +1,14 @@
 //! Tests of editing on the command line.
 
 use super::*;
+use crate::features::commands::console::command::Entrance;
+use crate::features::commands::console::edit::Edit;
+use crate::features::commands::console::editing::edit;
+use crate::features::commands::console::pasting;
 use crate::model::action::Command;
-use crate::model::editing::Edit;
 use crate::page_fixture;
 use crate::recording::Author;
 use crate::sim::statement::ClientId;
-use crate::tools::console::command::Entrance;
-use crate::tools::console::editing::edit;
-use crate::tools::console::pasting;
 
 fn type_in(model: &mut Model, text: &str) -> Vec<String> {
     update(model, Edit::Type(text.into()));

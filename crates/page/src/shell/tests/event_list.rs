@@ -1,16 +1,16 @@
 //! Tests of the event list and notes.
 
 use super::*;
+use crate::features::events::filter::Filter;
+use crate::features::events::kind::Kind;
+use crate::features::events::state::{EventListAction, ListedRow, RowPosition, ScanStatus};
 use crate::model::action::{Command, OpenAction, SeekAction, ToolAction};
-use crate::model::branches::BranchAction;
-use crate::model::event_list::filter::Filter;
-use crate::model::event_list::kind::Kind;
-use crate::model::event_list::{EventListAction, ListedRow, RowPosition, ScanStatus};
 use crate::model::msg::Msg;
 use crate::raft::Term;
 use crate::raft::rules::Rule;
 use crate::recording::Player;
 use crate::sim::event::EventId;
+use crate::timeline::branches::state::BranchAction;
 use crate::words;
 
 /// Builds a run with a write and a crash, and opens the event list.

@@ -6,9 +6,10 @@ use super::commands::{copy, paused_cluster};
 use super::stage::{enter, replies};
 use super::*;
 use crate::facts::{self, Reply, TimeLeft};
-use crate::first_screen::stage::faults;
+use crate::features::compare::state::CompareAction;
+use crate::features::screen::message_for_escape;
+use crate::features::stage::faults;
 use crate::model::action::{Action, OpenAction, SeekAction, TimeAction};
-use crate::model::compare_runs::CompareAction;
 use crate::model::msg::Msg;
 use crate::model::press::Focus;
 use crate::raft::Micros;
@@ -16,7 +17,6 @@ use crate::sim::cluster::Cluster;
 use crate::store::Response;
 use crate::story::data::describe_countdown;
 use crate::story::last_action::is_automatic;
-use crate::tools::screen::message_for_escape;
 use raftarium_sim::host::system_command;
 
 fn enter_all(model: &mut Model, lines: &[&str]) {

@@ -1,7 +1,7 @@
 //! Tests of "Why?" and of replaying a run without a rule.
 
 use super::*;
-use crate::first_screen::stage::menu;
+use crate::features::stage::menu;
 use crate::model::action::{Action, RingAction, SeekAction, SelectableKind, ToolAction};
 use crate::raft::Index;
 use crate::raft::rules::Rule;

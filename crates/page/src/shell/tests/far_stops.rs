@@ -1,13 +1,13 @@
 //! Tests stops that are further away than one frame searches.
 
 use super::*;
+use crate::features::compare::state::CompareAction;
 use crate::model::action::{Action, SeekAction, TimeAction};
-use crate::model::compare_runs::CompareAction;
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::recording::{Player, Recording};
-use crate::run::loading;
 use crate::story::turning::stops::Position;
+use crate::timeline::loading;
 
 const NEXT: Action = Action::GoToStop(Direction::Onward);
 const BACK: Action = Action::GoToStop(Direction::Back);

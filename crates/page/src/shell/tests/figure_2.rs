@@ -3,23 +3,23 @@
 use super::decide::deliver_bank;
 use super::*;
 use crate::decide::Topic;
-use crate::first_screen::stops::{self, heading};
+use crate::features::be_a_server::state::PracticeAction;
+use crate::features::figure_2::{ROWS, Row, find_library_tab};
+use crate::features::guide::stops::{self, heading};
+use crate::features::lessons::data;
+use crate::features::search;
+use crate::features::story::notes;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::Figure2;
 use crate::lesson::json;
 use crate::model::action::{Action, OpenAction, PageAction, StoryAction};
-use crate::model::figure_2::{ROWS, Row, find_library_tab};
 use crate::model::layout::Narrator;
-use crate::model::lesson::data;
-use crate::model::practice::PracticeAction;
 use crate::page_fixture;
 use crate::raft::ServerId;
 use crate::raft::rules::RULES;
 use crate::recording::{Player, Recording};
 use crate::shell::visit::address;
 use crate::story::inside::{CloseUp, questions};
-use crate::time::notes;
-use crate::tools::find::palette;
 
 fn open_at(fragment: &str) -> Model {
     let mut model = page_fixture::at_address(fragment);
@@ -60,7 +60,7 @@ fn the_page_has_an_address_and_covers_a_case_without_leaving_it() {
     assert_eq!(address::derive(&model.page()), "#figure-2=append-3");
     update(&mut model, PageAction::CloseDialog);
     assert_eq!(address::derive(&model.page()), "#case=1");
-    assert!(palette::best_match(&new_model().page(), "figure 2").unwrap().starts_with("Figure 2"));
+    assert!(search::best_match(&new_model().page(), "figure 2").unwrap().starts_with("Figure 2"));
 }
 
 #[test]

@@ -4,16 +4,16 @@ use std::task::Poll;
 
 use super::story::demo;
 use super::*;
-use crate::first_screen::stops;
+use crate::features::be_a_server::state::PracticeAction;
+use crate::features::guide::stops;
+use crate::features::pictures::find_fragment;
 use crate::model::action::{Action, Command, OpenAction};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
-use crate::model::practice::PracticeAction;
 use crate::recording::{Player, Recording};
-use crate::run::loading;
 use crate::shell::film::{self, FRAME_TIME, Film, Medium, Shot};
 use crate::shell::update::apply;
-use crate::tools::picture::find_fragment;
+use crate::timeline::loading;
 
 fn stories() -> [Model; 2] {
     [OpenAction::Scenario("split-brain"), OpenAction::Text { name: "Demo".into(), text: Ok(demo()) }].map(

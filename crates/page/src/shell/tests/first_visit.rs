@@ -1,14 +1,14 @@
 //! The first screen: panes, the three buttons, and what happens if nobody does anything.
 
 use super::*;
-use crate::first_screen::guide;
+use crate::features::guide;
+use crate::features::lessons::link::Link;
+use crate::features::lessons::progress::FILE_HEADER;
+use crate::features::runs::autosave::needs_saving;
+use crate::features::runs::plan::Plan;
+use crate::features::share::state::ShareAction;
 use crate::model::action::{Command, OpenAction, SeekAction, TimeAction, ToolAction};
-use crate::model::lesson::link::Link;
-use crate::model::lesson::progress::FILE_HEADER;
-use crate::model::sharing::ShareAction;
 use crate::page_fixture;
-use crate::run::autosave::needs_saving;
-use crate::run::plan::Plan;
 use crate::story::{self, Action as Button, Step};
 
 fn run_lines(model: &mut Model, lines: &[&str]) {

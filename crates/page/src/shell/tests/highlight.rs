@@ -1,14 +1,14 @@
 //! Tests of highlighting across views.
 
 use super::*;
+use crate::features::history::highlights::collect;
+use crate::features::inspector::highlight::{highlighted, parse_attribute};
 use crate::model::action::{Action, SeekAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::panes::Pane;
 use crate::raft::{Index, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
-use crate::tools::find::highlight::{highlighted, parse_attribute};
-use crate::tools::find::history_highlights::collect;
 use crate::words;
 
 fn sample_run() -> Model {

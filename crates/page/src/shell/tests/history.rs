@@ -6,20 +6,20 @@ use super::{new_model, watch};
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::diagram::{Entry, Level, Target};
+use crate::features::history;
+use crate::features::history::highlights::collect;
+use crate::features::search::action::PaletteAction;
+use crate::features::share::state::ShareAction;
+use crate::features::why::state::ExplainAction;
 use crate::model::action::{Action, Command, HistoryAction, PageAction, SeekAction, TimeAction, ToolAction};
-use crate::model::explain::ExplainAction;
 use crate::model::input::Input;
 use crate::model::msg::Msg;
-use crate::model::palette::PaletteAction;
 use crate::model::panes::{Pane, Panes};
 use crate::model::screen::Dialog;
-use crate::model::sharing::ShareAction;
 use crate::page_fixture::{self, run_command_line};
 use crate::recording::link::Link;
 use crate::shell::model::{Model, StartupInput};
 use crate::shell::update::apply as update;
-use crate::tools::find::history_highlights::collect;
-use crate::tools::history;
 
 /// Returns a paused model with the History open, after running an election and then the command lines in `lines`.
 fn showing(lines: &[&str]) -> Model {

@@ -1,13 +1,13 @@
 //! Stepping, following and guessing in the close-up.
 
 use super::*;
+use crate::features::inside;
+use crate::features::inside::state::InsideAction;
 use crate::model::action::{Action, Command, RingAction, SeekAction, TimeAction, ToolAction};
-use crate::model::inside::InsideAction;
 use crate::model::layout::Tool;
 use crate::raft::ServerId;
 use crate::raft::observation::Check;
 use crate::story::inside::{Cause, CloseUp, messages};
-use crate::time::inside;
 
 fn send(model: &mut Model, msg: InsideAction) {
     update(model, Action::Inside(msg));
@@ -151,7 +151,7 @@ fn guess_first_stops_a_playing_run_before_each_decision() {
         (model.run().playback.playing, model.run().inside.uncovered, entries(&model)),
         (false, Some(0), 1)
     );
-    assert!(crate::activities::slide::shows_close_up(&model.run_page()));
+    assert!(crate::features::slide::shows_close_up(&model.run_page()));
 
     // Play lets the guessed decision happen, and stops before S3 hears that the entry is committed.
     update(&mut model, TimeAction::PlayOrPause);

@@ -3,8 +3,8 @@
 use std::process::Command;
 
 use super::advice::after;
+use crate::features::runs::state::show_name;
 use crate::model::msg::Msg;
-use crate::model::runs::show_name;
 use crate::page_fixture::run_command_line;
 use crate::words::language::Phrase;
 use crate::words::language::current::select_phrases;

@@ -2,11 +2,12 @@
 
 use super::*;
 use crate::examples::EXAMPLES;
-use crate::first_screen::stage::{log_editor, menu};
-use crate::first_screen::stops;
+use crate::features::guide::stops;
+use crate::features::log_editor;
+use crate::features::log_editor::state::LogEditorAction;
+use crate::features::stage::menu;
 use crate::model::action::{Action, OpenAction, PageAction, RingAction, SelectableKind, ToolAction};
 use crate::model::layout::{Narrator, Picture, Tool};
-use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
 use crate::model::panes::{Pane, Panes};
 use crate::page_fixture;

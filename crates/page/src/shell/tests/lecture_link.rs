@@ -2,12 +2,12 @@
 
 use super::story::demo;
 use super::*;
+use crate::features::lecture::link::decode;
+use crate::features::lecture::state::NamedRun;
 use crate::model::action::OpenAction;
 use crate::model::layout::LibraryTab;
-use crate::model::lecture::NamedRun;
 use crate::model::msg::Msg;
 use crate::recording::link::packed::Format;
-use crate::tools::lecture::link::decode;
 
 fn named(name: &str, text: &str) -> NamedRun {
     NamedRun { name: name.into(), text: text.into() }

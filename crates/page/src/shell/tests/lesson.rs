@@ -17,17 +17,17 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use super::*;
-use crate::activities::lesson;
+use crate::features::lessons;
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::lessons::link::Link;
+use crate::features::lessons::place::{AnswerState, SolutionState};
+use crate::features::lessons::progress::{Progress, StepOutcome};
+use crate::features::lessons::state::LoadState;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::{AnswerMethod, Part};
 use crate::lesson::json;
 use crate::long_runs;
 use crate::model::action::{Action, PageAction, ToolAction};
-use crate::model::lesson::LoadState;
-use crate::model::lesson::effects::LessonEffect;
-use crate::model::lesson::link::Link;
-use crate::model::lesson::place::{AnswerState, SolutionState};
-use crate::model::lesson::progress::{Progress, StepOutcome};
 use crate::page_fixture::{course, learn};
 pub(crate) use crate::page_fixture::{files, open_lesson as open, serve_requested_files};
 use crate::story::audit;
@@ -39,7 +39,7 @@ fn lesson(step: &str) -> Model {
 
 /// Plays the step to its end, resuming after each note.
 fn watch(model: &mut Model) {
-    while lesson::show::is_under_way(model.run()) {
+    while lessons::show::is_under_way(model.run()) {
         model.run_mut().playback.playing = true;
         play_until(model, |model| !model.run().playback.playing);
     }
@@ -140,7 +140,7 @@ fn playback_is_neither_too_short_nor_too_long() {
         for step in 0..model.open_lesson().lesson.as_ref().unwrap().steps.len() {
             learn(&mut model, LessonAction::Step(step));
             let mut wall = 0.0;
-            while lesson::show::is_under_way(model.run()) {
+            while lessons::show::is_under_way(model.run()) {
                 model.run_mut().playback.playing = true;
                 wall += play_until(&mut model, |model| !model.run().playback.playing);
             }
@@ -185,7 +185,7 @@ fn a_note_is_a_cue_at_which_playing_stops() {
 
 #[test]
 fn reading_and_writing_a_rendered_file_changes_nothing() {
-    use crate::model::lesson::data;
+    use crate::features::lessons::data;
     let index = data::index(&files()["index.json"]).unwrap();
     for listed in &index.lessons {
         let text = &files()[&format!("{}.json", listed.id)];

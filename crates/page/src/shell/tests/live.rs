@@ -1,10 +1,13 @@
 //! Tests the live view against an in-memory cluster.
 
 use super::{console_lines, new_model, statements, watch};
-use crate::activities::live::adapt_suggestion;
-use crate::activities::live::banner::{Banner, DisplayMode};
 use crate::base::direction::Direction;
 use crate::export::{self, Form};
+use crate::features::real_servers::adapt_suggestion;
+use crate::features::real_servers::banner::{Banner, DisplayMode};
+use crate::features::real_servers::state::{LiveAction, LiveReport, OrderReply};
+use crate::features::runs::saved_run;
+use crate::features::share::state::ShareAction;
 use crate::figures::Availability;
 use crate::live::faults::Fault;
 use crate::live::journal::Admin;
@@ -14,25 +17,22 @@ use crate::live::settings::ClusterInfo;
 use crate::model::action::{
     Action, Command, LeaveAction, OpenAction, PageAction, RingAction, SeekAction, TimeAction, ToolAction,
 };
-use crate::model::branches::BranchAction;
 use crate::model::input::Input;
-use crate::model::live::{LiveAction, LiveReport, OrderReply};
 use crate::model::msg::{Effect, Msg};
 use crate::model::press::{Focus, KeyPress};
 use crate::model::reply::Reply;
 use crate::model::run::Run;
-use crate::model::sharing::ShareAction;
 use crate::page_fixture::{self, run_command_line};
 use crate::raft::membership::Change;
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::timeline::lanes::Part;
 use crate::recording::{Origin, Player};
-use crate::run::saved_run;
 use crate::shell::model::Model;
 use crate::shell::update::apply as update;
 use crate::sim::statement::Statement;
 use crate::store::work;
 use crate::story::{self, Action as Button};
+use crate::timeline::branches::state::BranchAction;
 use crate::words;
 
 /// A page and its cluster. It does what the browser and the cluster's routes would do.

@@ -3,13 +3,13 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::*;
+use crate::features::runs::saved_run;
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction};
-use crate::model::branches::BranchAction;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
-use crate::model::time::playback;
 use crate::recording::{Bound, CORE, DigestTrail, Origin};
-use crate::run::saved_run;
+use crate::timeline::branches::state::BranchAction;
+use crate::timeline::playback;
 
 /// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
 fn as_other_version(text: &str, trail: DigestTrail) -> String {

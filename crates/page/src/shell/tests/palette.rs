@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::base::paper_rules::VARIABLES;
-use crate::first_screen::guide;
+use crate::features::figure_2::ROWS;
+use crate::features::guide;
+use crate::features::pictures::state::{Format, View};
+use crate::features::search::action::PaletteAction;
 use crate::model::action::{Action, SeekAction};
-use crate::model::figure_2::ROWS;
 use crate::model::keys::ACTIONS;
-use crate::model::palette::PaletteAction;
-use crate::model::picture::{Format, View};
 use crate::raft::Term;
 use crate::raft::rules::Rule;
 use crate::script::presets::PRESETS;

@@ -3,12 +3,12 @@
 use super::advice::{after, diagnose, run_lines};
 use super::*;
 use crate::facts;
-use crate::first_screen::guide::alarm::Alarm;
-use crate::first_screen::stage::faults;
+use crate::features::commands::console::command;
+use crate::features::guide::alarm::Alarm;
+use crate::features::stage::faults;
 use crate::raft::note::{Denial, Note};
 use crate::story::answers::{Answer, offer_promotion};
 use crate::story::{self, harm};
-use crate::tools::console::command;
 use crate::why::{self, Subject};
 use crate::words::join_sentences;
 

@@ -1,9 +1,9 @@
 //! Starts a model as the page does, and reads what the page would show in its frame and its address bar.
 
+use crate::features::lessons::state::LessonState;
 use crate::model::activity::{HistoryChange, HistoryEntry};
 use crate::model::input::Input;
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::LessonState;
 use crate::model::msg::Msg;
 use crate::model::page::RunPage;
 use crate::model::reply::{Reply, Ticket};

@@ -1,11 +1,11 @@
 //! Tests the log puzzles: their links, the clicker, and the way to a run and back.
 
 use super::*;
-use crate::activities::puzzles::find_neighbour;
+use crate::features::log_editor::state::LogEditorAction;
+use crate::features::puzzles::find_neighbour;
+use crate::features::puzzles::state::{Disclosure, Mode, PuzzleAction};
 use crate::model::action::{Action, PageAction, TimeAction};
-use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
-use crate::model::puzzles::{Disclosure, Mode, PuzzleAction};
 use crate::model::reply::Reply;
 use crate::page_fixture;
 use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};

@@ -6,11 +6,11 @@ use super::{has_leader, new_model, play_until};
 use crate::model::action::{TimeAction, ToolAction};
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
-use crate::model::time::playback::REAL_TIME;
 use crate::page_fixture::run_command_line;
 use crate::shell::model::Model;
 use crate::shell::update::apply as update;
-use crate::time::ring_frame::RingFrame;
+use crate::timeline::playback::REAL_TIME;
+use crate::timeline::ring_frame::RingFrame;
 
 fn under_load() -> Model {
     let mut model = new_model();

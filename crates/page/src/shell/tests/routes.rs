@@ -1,11 +1,11 @@
 //! Tests that an address opens the same thing after a mail or a course site has changed it.
 
 use super::*;
-use crate::model::lesson::link::Link;
+use crate::features::lessons::link::Link;
+use crate::model::route::{Route, Target};
 use crate::recording::link::Link as RunLink;
 use crate::recording::link::locks::Locks;
 use crate::shell::visit::address;
-use crate::tools::route::{Route, Target};
 
 const ENDINGS: [&str; 14] =
     [".", ",", ";", ":", "!", "?", ").", "]", "%3E", "%22", "'", "**", "%E3%80%82", "%E2%80%9D%20"];

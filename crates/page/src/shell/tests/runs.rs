@@ -2,16 +2,16 @@
 
 use super::*;
 use crate::base::direction::Direction;
+use crate::features::runs::autosave::needs_saving;
+use crate::features::runs::pending::StorageReport;
+use crate::features::runs::saved_run;
+use crate::features::runs::state::{RunsAction, SavedRunInfo};
+use crate::features::script::state::ScriptAction;
 use crate::model::action::{Action, Command, OpenAction, SeekAction, TimeAction, UserAction};
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
-use crate::model::runs::{RunsAction, SavedRunInfo};
-use crate::model::script_runner::ScriptAction;
-use crate::model::storage::StorageReport;
 use crate::page_fixture;
 use crate::recording::saved;
-use crate::run::autosave::needs_saving;
-use crate::run::saved_run;
 
 fn change(model: &mut Model, change: impl Into<Msg>) {
     update(model, change);

@@ -2,14 +2,14 @@
 
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
-use crate::first_screen::stops::{heading, of_notes};
+use crate::features::guide::stops::{heading, of_notes};
+use crate::features::runs::autosave::needs_saving;
+use crate::features::share::state::ShareAction;
+use crate::features::story::notes::slide;
 use crate::model::action::{Action, Command, OpenAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;
-use crate::model::sharing::ShareAction;
 use crate::page_fixture;
-use crate::run::autosave::needs_saving;
 use crate::story::{self, Action as Button};
-use crate::time::notes::slide;
 
 /// How long a scenario may play from one caption to the next.
 const MAX_STEP_SECONDS: u32 = 15;
@@ -90,7 +90,7 @@ fn without_notes_the_clicker_goes_to_turning_points() {
 #[test]
 fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::base::direction::Direction;
-    use crate::first_screen::guide;
+    use crate::features::guide;
     let mut model = page_fixture::at_address("#scenario=figure-8");
     model.run_mut().playback.reduced_motion = true;
     for _ in 0..5 {

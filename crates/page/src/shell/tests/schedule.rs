@@ -3,14 +3,15 @@
 use super::*;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
-use crate::first_screen::stage::{answers, faults, network, schedule};
+use crate::features::commands::answers;
+use crate::features::runs::plan::Plan;
+use crate::features::search::state::Palette;
+use crate::features::stage::{faults, network, schedule};
 use crate::model::action::{Action, Command};
-use crate::model::palette::items::Palette;
 use crate::model::panes::Pane;
 use crate::page_fixture;
 use crate::raft::Micros;
 use crate::recording::{Player, Recording};
-use crate::run::plan::Plan;
 use crate::script::statements::StatementInfo;
 use crate::sim::event::Trigger;
 use crate::sim::settings::{Setting, Share};
@@ -68,8 +69,8 @@ fn play_stops_once_for_a_harm_that_shows_at_several_servers() {
     let lines = "break majority-commits; timeout S1; run 100ms; partition S1; SET x 1; run 1s; c2: SET x 2 @leader; run 1s";
     let played = crate::fixture::play_lines(5, lines.split("; "));
     let mut player = Player::open(played.recording().clone()).unwrap();
-    let mut playback = crate::model::time::playback::Playback::new(&player, false);
-    playback.choose_speed(crate::model::time::playback::REAL_TIME);
+    let mut playback = crate::timeline::playback::Playback::new(&player, false);
+    playback.choose_speed(crate::timeline::playback::REAL_TIME);
     let mut stops = 0;
     while player.now() < played.now() {
         playback.play();

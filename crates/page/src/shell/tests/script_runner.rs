@@ -1,14 +1,14 @@
 //! Tests of running long scripts in batches.
 
 use super::*;
+use crate::features::script;
+use crate::features::script::state::ScriptAction;
 use crate::model::action::{Command, OpenAction, TimeAction};
-use crate::model::branches::BranchAction;
 use crate::model::msg::Msg;
-use crate::model::script_runner::ScriptAction;
 use crate::recording::Recording;
-use crate::run::loading;
 use crate::script::Script;
-use crate::tools::console::script_runner;
+use crate::timeline::branches::state::BranchAction;
+use crate::timeline::loading;
 
 /// Builds a script that sends a request every millisecond, much faster than they are answered.
 fn long_script(asks: usize) -> String {
@@ -25,7 +25,7 @@ pub(super) fn opened(text: &str) -> Model {
 /// Opens a script, and stops it before the first line after its set-up.
 pub(super) fn opened_before_first_line(text: &str) -> Model {
     let mut model = new_model();
-    let script = script_runner::read_case(text, 0).unwrap();
+    let script = script::read_case(text, 0).unwrap();
     model.with_run(|run, role, cx| loading::begin(run, role, cx, script.setup.clone()).unwrap());
     model.run_mut().playback.pause(playback::Pause::Waiting);
     model.run_mut().script = Some(std::rc::Rc::new(script));

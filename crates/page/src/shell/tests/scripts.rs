@@ -8,21 +8,21 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use super::script_runner::{opened, opened_before_first_line, run_to_end};
 use super::stage::enter;
 use super::*;
-use crate::activities::lesson::subject;
+use crate::features::lessons::subject;
+use crate::features::runs::saved_run;
+use crate::features::runs::state::RunsAction;
+use crate::features::script::link::describe_wrong_lines;
+use crate::features::script::state::ScriptAction;
+use crate::features::story::notes;
 use crate::listing::list_folder;
 use crate::long_runs::sized;
 use crate::model::action::{Action, Command, OpenAction, SeekAction};
-use crate::model::branches::BranchAction;
 use crate::model::layout::Narrator;
 use crate::model::msg::Msg;
-use crate::model::runs::RunsAction;
-use crate::model::script_runner::ScriptAction;
 use crate::recording::Recording;
-use crate::run::saved_run;
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, parse_lines};
-use crate::time::notes;
-use crate::tools::script_link::describe_wrong_lines;
+use crate::timeline::branches::state::BranchAction;
 
 /// The spellings of the manual, each as a text and its replacement.
 const SPELLINGS: [(&str, &str); 22] = [

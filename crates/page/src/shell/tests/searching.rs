@@ -1,17 +1,17 @@
 //! Tests of the search's status messages and of the run that it opens.
 
 use super::*;
-use crate::activities::story::failure;
-use crate::first_screen::stage::faults;
+use crate::features::lessons::link::Link;
+use crate::features::rules::state::{SearchAction, SearchStatus};
+use crate::features::rules::worker::{BestRun, SearchRequest, WorkerReport};
+use crate::features::stage::faults;
+use crate::features::story::failure;
+use crate::features::story::notes;
 use crate::model::action::{Command, OpenAction};
 use crate::model::layout::Tool;
-use crate::model::lesson::link::Link;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
-use crate::model::search::worker::{BestRun, SearchRequest, WorkerReport};
-use crate::model::search::{SearchAction, SearchStatus};
 use crate::raft::rules::Rule;
-use crate::time::notes;
 
 fn step(model: &mut Model, step: impl Into<Msg>) {
     update(model, step);

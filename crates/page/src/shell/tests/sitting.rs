@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::facts::lost_entries;
-use crate::first_screen::guide::alarm::{self, Alarm};
-use crate::first_screen::guide::second_line::ShownLine;
-use crate::first_screen::guide::short_answer::ShortAnswer;
-use crate::first_screen::guide::{advise, shows_headline, write_headline};
+use crate::features::guide::alarm::{self, Alarm};
+use crate::features::guide::second_line::ShownLine;
+use crate::features::guide::short_answer::ShortAnswer;
+use crate::features::guide::{advise, shows_headline, write_headline};
 use crate::model::action::OpenAction;
 use crate::story::Action as Button;
 use crate::story::data::{Data, Sight};

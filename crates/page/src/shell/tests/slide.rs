@@ -1,15 +1,15 @@
 //! What gets the room of a slide.
 
 use super::*;
-use crate::activities::emphasis::find_slide_subject;
-use crate::activities::lesson::slide::split_conclusion;
-use crate::activities::lesson::subject::is_data_empty;
-use crate::activities::slide::SlideSubject::{self, *};
+use crate::features::lessons::link::Link;
+use crate::features::lessons::slide::split_conclusion;
+use crate::features::lessons::subject::is_data_empty;
+use crate::features::share::state::ShareAction;
+use crate::features::slide::SlideSubject::{self, *};
+use crate::features::slide::emphasis::find_slide_subject;
+use crate::features::story::notes;
 use crate::model::action::OpenAction;
-use crate::model::lesson::link::Link;
-use crate::model::sharing::ShareAction;
 use crate::page_fixture::{at_address, learn, open_lesson};
-use crate::time::notes;
 
 const DEMO: &str = "cluster 3\ntimeout S1\nrun 50ms\nnote \"S1 leads.\"\nSET x 1\nrun 200ms\nnote \"It has copied a write.\"\n\
     run 100ms\nnote \"All have the same data.\"\nrun 100ms\nnote \"Nothing happens.\"";

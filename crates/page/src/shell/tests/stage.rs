@@ -1,16 +1,17 @@
 //! The stage's field, seat and menus, played as on the page.
 
 use super::*;
-use crate::commands::queue;
 use crate::facts::{is_member, seated_servers};
-use crate::first_screen::stage::{answers, menu, network, transcript};
+use crate::features::commands::console::edit::Edit;
+use crate::features::commands::queue;
+use crate::features::commands::transcript::state::Answer;
+use crate::features::commands::{answers, transcript};
+use crate::features::share::state::ShareAction;
+use crate::features::stage::state::Help;
+use crate::features::stage::{menu, network};
 use crate::model::action::{Action, Command, FieldAction, PageAction, QueueAction, TimeAction, ToolAction};
-use crate::model::editing::Edit;
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
-use crate::model::sharing::ShareAction;
-use crate::model::stage::Help;
-use crate::model::transcript::Answer;
 use crate::story::Action as Button;
 
 /// Returns a playing model whose first leader, S1, has saved its first entry.

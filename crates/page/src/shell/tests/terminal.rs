@@ -5,14 +5,14 @@ use std::rc::Rc;
 use super::commands::{paste, paused_cluster};
 use super::stage::{enter, replies};
 use super::*;
-use crate::first_screen::stage::answers;
+use crate::features::commands::answers;
+use crate::features::commands::transcript::state::{Content, Item};
+use crate::features::inspector::highlight;
 use crate::model::action::{Command, PageAction, SeekAction, TimeAction, ToolAction};
 use crate::model::layout::Section;
 use crate::model::msg::Msg;
-use crate::model::transcript::{Content, Item};
 use crate::page_fixture;
 use crate::story::Action as Button;
-use crate::tools::find::highlight;
 
 /// Returns a paused cluster with an empty transcript, in which S1 leads.
 pub(super) fn five_servers() -> Model {

@@ -1,8 +1,8 @@
 //! Tests that the console's transcript matches the playhead.
 
 use super::*;
+use crate::features::commands::console::edit::Edit;
 use crate::model::action::{Command, DownloadAction, OpenAction, SeekAction};
-use crate::model::editing::Edit;
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| assert!(run_command_line(model, line), "{line}"));

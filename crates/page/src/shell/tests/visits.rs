@@ -5,8 +5,9 @@ use rand_core::Rng;
 use rand_pcg::Pcg32;
 
 use super::*;
-use crate::commands::queue;
-use crate::first_screen::stage::{self, answers};
+use crate::features::commands::answers;
+use crate::features::commands::queue;
+use crate::features::stage;
 use crate::model::action::{Action, Command, SeekAction};
 use crate::raft::log::Payload;
 use crate::story::Action as Button;

@@ -3,9 +3,9 @@
 use std::cell::Cell;
 
 use super::*;
-use crate::first_screen::guide::second_line::{self, ShownLine};
-use crate::first_screen::guide::{self, alarm};
-use crate::first_screen::stops::heading;
+use crate::features::guide::second_line::{self, ShownLine};
+use crate::features::guide::stops::heading;
+use crate::features::guide::{self, alarm};
 use crate::model::action::{Command, OpenAction};
 use crate::model::msg::Msg;
 use crate::story::second_line::{SecondLine, Topic};

@@ -8,11 +8,11 @@ use proptest::prelude::*;
 use super::commands::{paste, paused_cluster};
 use super::stage::enter;
 use super::*;
-use crate::first_screen::stage::{answers, skip};
+use crate::features::commands::transcript::state::Content;
+use crate::features::commands::{answers, skip};
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction};
-use crate::model::branches::BranchAction;
 use crate::model::msg::Msg;
-use crate::model::transcript::Content;
+use crate::timeline::branches::state::BranchAction;
 use crate::words;
 
 fn enter_all(model: &mut Model, lines: &[&str]) {

@@ -2,28 +2,28 @@
 
 use super::stage::{enter, press_menu, settled};
 use super::*;
-use crate::activities::story;
 use crate::examples::EXAMPLES;
-use crate::first_screen::guide::awaits_play;
-use crate::first_screen::stage::network::{self, Choice};
-use crate::first_screen::stage::{faults, repair};
+use crate::features::guide::awaits_play;
+use crate::features::log_editor::starting_logs;
+use crate::features::log_editor::state::LogEditorAction;
+use crate::features::runs::autosave::needs_saving;
+use crate::features::runs::state::SavedRunInfo;
+use crate::features::search::action::PaletteAction;
+use crate::features::stage::network::{self, Choice};
+use crate::features::stage::{faults, repair};
+use crate::features::story;
+use crate::features::story::notes::slide;
 use crate::model::action::{
     Action, Command, OpenAction, RingAction, SeekAction, StoryAction, TimeAction, ToolAction, UserAction,
 };
 use crate::model::activity::Move;
-use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
-use crate::model::palette::PaletteAction;
 use crate::model::reply::Reply;
 use crate::model::run::first_setup;
-use crate::model::runs::SavedRunInfo;
 use crate::model::screen::LanguageChoice;
 use crate::page_fixture;
 use crate::recording::link::locks::Lock;
-use crate::run::autosave::needs_saving;
-use crate::run::starting_logs;
 use crate::story::Action as Button;
-use crate::time::notes::slide;
 
 fn paused() -> Model {
     let mut model = settled();

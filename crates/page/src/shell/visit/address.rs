@@ -10,22 +10,22 @@
 
 use std::cmp::Ordering;
 
-use crate::activities::lesson::homework;
-use crate::activities::live;
+use crate::features::be_a_server::state::Source;
+use crate::features::figure_2;
+use crate::features::lessons::course::VERIFY_FRAGMENT;
+use crate::features::lessons::homework;
+use crate::features::real_servers;
+use crate::features::screen;
+use crate::features::share::assignment::append_locks;
 use crate::model::activity::{HistoryChange, HistoryEntry, Move, Role, Story};
-use crate::model::course::VERIFY_FRAGMENT;
-use crate::model::figure_2;
 use crate::model::layout::LibraryTab;
 use crate::model::page::{ActivityRef, Page};
-use crate::model::practice::Source;
+use crate::model::route::{Route, Target};
 use crate::model::screen::Dialog;
 use crate::model::visit::AddressBar;
-use crate::run::assignment::append_locks;
 use crate::shell::course::opening::LESSONS_FRAGMENT;
 use crate::shell::model::Model;
 use crate::shell::sharing;
-use crate::tools::route::{Route, Target};
-use crate::tools::screen;
 
 /// Returns the fragment that the address bar should have; empty for none.
 pub fn derive(page: &Page) -> String {
@@ -50,7 +50,7 @@ pub(super) fn of_place(page: &Page) -> String {
         ActivityRef::Run(_, role) => role,
     };
     let fragment = match role {
-        Role::Live => return live::FRAGMENT.into(),
+        Role::Live => return real_servers::FRAGMENT.into(),
         Role::Story(Story::Mistake(number)) => Source::Single(*number).fragment() + "&watch",
         Role::Lesson(_) if let Some(puzzle) = puzzle => return puzzle + "&watch",
         Role::Lesson(lesson) => {

@@ -3,27 +3,28 @@
 use std::mem::take;
 use std::rc::Rc;
 
-use crate::activities::story::{self, Navigator};
-use crate::activities::{lesson, puzzles};
 use crate::examples::scenarios::Scenario;
+use crate::features::compare;
+use crate::features::figure_2;
+use crate::features::history;
+use crate::features::log_editor;
+use crate::features::runs::state::{TextHash, hash_text};
+use crate::features::runs::{autosave, saved_run};
+use crate::features::script::state::{Cases, ScriptRunner};
+use crate::features::story::notes;
+use crate::features::story::situations::find_situation;
+use crate::features::story::{self, Navigator};
+use crate::features::{lessons, puzzles};
 use crate::figures::clients::TimeRange;
-use crate::first_screen::stage::log_editor;
 use crate::model::activity::{Role, Story};
-use crate::model::branches::BranchAction;
 use crate::model::context::Context;
-use crate::model::figure_2;
 use crate::model::layout::{LibraryTab, Tool};
 use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::model::panes::Pane;
 use crate::model::run::Run;
-use crate::model::runs::{TextHash, hash_text};
-use crate::model::script_runner::{Cases, ScriptRunner};
-use crate::model::time::playback::Pause;
 use crate::model::visit::PlaceInfo;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
-use crate::run::notes::open_story;
-use crate::run::{autosave, branches, compare_runs, loading, saved_run};
 use crate::shell::course::{results, review};
 use crate::shell::live::watching;
 use crate::shell::model::Model;
@@ -31,9 +32,10 @@ use crate::shell::visit::{address, named_run};
 use crate::shell::{exercises, saving, sharing};
 use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::story::turning::stops::moment_of;
-use crate::time::notes;
-use crate::tools::history;
-use crate::tools::scenario::find_situation;
+use crate::timeline::branches::state::BranchAction;
+use crate::timeline::notes::open_story;
+use crate::timeline::playback::Pause;
+use crate::timeline::{branches, loading};
 
 /// Describes the open place. The bookmark still has the text of a saved run, for [`named_run::take_text`].
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -80,7 +82,7 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
     let run = page.run;
     let has_run = match page.role {
         Role::FreePlay | Role::Story(_) => true,
-        Role::Lesson(open) => lesson::bookmark::has_own_run(open, run),
+        Role::Lesson(open) => lessons::bookmark::has_own_run(open, run),
         Role::Live => !run.branches.all.is_empty(),
     };
     let is_in_real_past =
@@ -96,8 +98,8 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
         playhead: Some(PlayheadBookmark { branch: run.branches.open, at, after, latest: run.latest }),
         has_only_auto_write: run.guide.has_only_auto_write,
         script: run.script.as_deref().map(write_script),
-        step: page.lesson().map(|open| lesson::bookmark::write(open, run)),
-        comparison: page.comparison_shown().map(compare_runs::bookmark::write),
+        step: page.lesson().map(|open| lessons::bookmark::write(open, run)),
+        comparison: page.comparison_shown().map(compare::bookmark::write),
         real_past: is_in_real_past.then(|| (run.player.time_and_event_count(), hash_setup(&run.player))),
         view: Some(write_view(page)),
         ..bookmark
@@ -286,7 +288,7 @@ pub(super) fn finish(model: &mut Model) {
         return return_to_real_past(model);
     }
     let is_loaded = model.page().is_staged()
-        && model.page().lesson().is_some_and(|open| lesson::steps::pending_file(open).is_none());
+        && model.page().lesson().is_some_and(|open| lessons::steps::pending_file(open).is_none());
     let Some(bookmark) = model.visit.here.pending.take_if(|_| is_loaded) else { return };
     let bookmark = named_run::catch_up(&model.page(), bookmark);
     let fragment = model.page().lesson().map(|lesson| &lesson.link).map(|link| link.fragment());
@@ -294,20 +296,20 @@ pub(super) fn finish(model: &mut Model) {
         return;
     };
     review::resume(model);
-    model.with_lesson(|lesson_state, run, cx| lesson::bookmark::restore(lesson_state, run, cx, step));
+    model.with_lesson(|lesson_state, run, cx| lessons::bookmark::restore(lesson_state, run, cx, step));
     if step.is_away && bookmark.is_saved {
         open_run(model, &bookmark);
         // The storage may have refused this "what if" before the reload.
         saving::schedule_save(model);
     } else if let Some(text) = named_run::find_text(&model.page(), &bookmark) {
-        model.with_run(|run, role, cx| _ = lesson::bookmark::restore_attempt(run, role, cx, &text));
+        model.with_run(|run, role, cx| _ = lessons::bookmark::restore_attempt(run, role, cx, &text));
     }
     model.with_run(|run, role, cx| {
         if let Some((shows, end)) = step.effect.filter(|_| run.seek_goal().is_none()) {
-            lesson::consequence::resume(run, shows.into(), end);
+            lessons::consequence::resume(run, shows.into(), end);
         }
         // The step chooses its picture first, so that the visitor's choice wins.
-        lesson::sync::sync_step(run, role, cx);
+        lessons::sync::sync_step(run, role, cx);
         history::sync(run, role, cx, None);
         restore_screen(run, role, cx, &bookmark);
     });
@@ -338,7 +340,7 @@ fn restore_screen(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Bookm
         restore_view(run, role, cx, view);
     }
     if let Some(comparison) = &bookmark.comparison {
-        compare_runs::bookmark::restore(run, role, cx, comparison);
+        compare::bookmark::restore(run, role, cx, comparison);
     }
 }
 

@@ -4,6 +4,8 @@
 
 use std::rc::Rc;
 
+use crate::features::story::notes;
+use crate::features::story::situations;
 use crate::model::activity::{Role, Story};
 use crate::model::context::Context;
 use crate::model::run::Run;
@@ -12,8 +14,6 @@ use crate::shell::scenarios;
 use crate::shell::visit::bookmark;
 use crate::stored::bookmark::Bookmark;
 use crate::stored::tab::FirstBookmark;
-use crate::time::notes;
-use crate::tools::scenario;
 
 /// Returns to a bookmark, after the page has opened what its address names. A damaged bookmark is ignored.
 pub(super) fn restore(model: &mut Model, text: &str) {
@@ -24,7 +24,7 @@ pub(super) fn restore(model: &mut Model, text: &str) {
         model.visit.here.pending = Some(Rc::new(pending));
         return;
     }
-    if let Some(example) = first.situation.as_deref().and_then(scenario::find_situation) {
+    if let Some(example) = first.situation.as_deref().and_then(situations::find_situation) {
         scenarios::open_situation(model, example, &example.title());
     }
     model.with_run(|run, role, cx| restore_stop(run, role, cx, first));

@@ -2,24 +2,24 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::{attempt, steps};
+use crate::features::figure_2;
+use crate::features::lessons::{attempt, steps};
+use crate::features::real_servers::state::Tracking;
+use crate::features::runs::autosave;
+use crate::features::runs::state::{ClosedRun, RunsAction};
+use crate::features::story::notes;
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId, Role, Story};
-use crate::model::figure_2;
 use crate::model::layout::LibraryTab;
-use crate::model::live::Tracking;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
-use crate::model::runs::{ClosedRun, RunsAction};
 use crate::model::visit::{Place, PlaceInfo, Snapshot, Visit};
-use crate::run::autosave;
 use crate::shell::course::loading;
 use crate::shell::model::Model;
 use crate::shell::saving;
 use crate::shell::visit::{bookmark, named_run};
 use crate::stored::bookmark::Kind;
-use crate::time::notes;
 use crate::words::language::phrase;
 
 /// The number of places that are remembered. An older one opens afresh from its address, and its run stays saved.

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use crate::features::runs::saved_run::hash_content;
+use crate::features::runs::state::is_numbered;
+use crate::features::runs::storage::is_seen;
 use crate::model::page::Page;
-use crate::model::runs::is_numbered;
-use crate::run::saved_run::hash_content;
-use crate::run::storage::is_seen;
 use crate::stored::bookmark::{Bookmark, ViewBookmark};
 
 /// Takes the text of a saved run out of a bookmark, which keeps the run's name and version.

@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use crate::features::runs::pending::UnsavedRun;
+use crate::features::runs::{saved_run, storage};
 use crate::model::activity::HistoryEntry;
 use crate::model::page::Page;
-use crate::model::storage::UnsavedRun;
 use crate::model::visit::Snapshot;
 use crate::recording::link::locks::Locks;
-use crate::run::{saved_run, storage};
 use crate::script::conversion::Conversion;
 use crate::shell::course::results;
 use crate::shell::model::Model;

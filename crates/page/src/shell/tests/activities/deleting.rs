@@ -2,15 +2,15 @@
 
 use super::saving::{drop_file, edit_lecture, notice, press_offer, tab_with_a_run, tell, type_line};
 use super::*;
+use crate::features::lecture::item::Item;
+use crate::features::lecture::state::LectureAction;
+use crate::features::log_editor::state::LogEditorAction;
+use crate::features::runs::state::RunsAction;
+use crate::features::runs::storage::Storage;
 use crate::model::action::{Action, OpenAction, PageAction, ToolAction};
-use crate::model::branches::BranchAction;
-use crate::model::lecture::LectureAction;
-use crate::model::lecture::item::Item;
-use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
-use crate::model::runs::RunsAction;
-use crate::run::storage::Storage;
 use crate::shell::tests::stage::enter;
+use crate::timeline::branches::state::BranchAction;
 
 const UNDO_KEY: Action = Action::Branch(BranchAction::Undo);
 const UNDO_BUTTON: Action = Action::Runs(RunsAction::UndoDeletion);

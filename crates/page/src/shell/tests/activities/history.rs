@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
-use crate::model::branches::BranchAction;
 use crate::model::input::Input;
 use crate::model::panes::Pane;
+use crate::timeline::branches::state::BranchAction;
 
 fn run(tab: &mut Tab, line: &str) {
     tab.send(Command::Scripted(line.into()));

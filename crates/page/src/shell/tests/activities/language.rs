@@ -2,9 +2,9 @@
 
 use super::tab::Tab;
 use crate::base::direction::Direction;
+use crate::features::commands::console::edit::Edit;
+use crate::features::log_editor::state::LogEditorAction;
 use crate::model::action::{SeekAction, ToolAction};
-use crate::model::editing::Edit;
-use crate::model::log_editor::LogEditorAction;
 
 #[test]
 fn unfinished_texts_are_kept() {

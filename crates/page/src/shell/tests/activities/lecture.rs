@@ -2,27 +2,27 @@
 
 use super::saving::{edit_lecture, notice, type_line};
 use super::tab::Tab;
-use crate::activities::lesson::presenter::SpeakerNotes;
-use crate::activities::lesson::{LessonAction, slide};
-use crate::activities::story::find_way_back;
 use crate::base::direction::Direction::{self, Back, Onward};
 use crate::examples::EXAMPLES;
-use crate::first_screen::stops::{self, heading};
+use crate::features::compare::state::{CompareAction, WhatIfAction};
+use crate::features::guide::stops::{self, heading};
+use crate::features::lecture::item::Item;
+use crate::features::lecture::plan;
+use crate::features::lecture::state::LectureAction;
+use crate::features::lecture::{items, link};
+use crate::features::lessons::link::Link;
+use crate::features::lessons::presenter::SpeakerNotes;
+use crate::features::lessons::{LessonAction, slide};
+use crate::features::runs::state::RunsAction;
+use crate::features::runs::storage::{Storage, load_latest};
+use crate::features::story::find_way_back;
 use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
 use crate::model::activity::Role;
-use crate::model::branches::BranchAction;
-use crate::model::compare_runs::{CompareAction, WhatIfAction};
 use crate::model::input::Input;
-use crate::model::lecture::LectureAction;
-use crate::model::lecture::item::Item;
-use crate::model::lesson::link::Link;
-use crate::model::plan;
 use crate::model::reply::Reply;
-use crate::model::runs::RunsAction;
-use crate::run::storage::{Storage, load_latest};
 use crate::shell::lecture::playing;
 use crate::shell::tests::decide::link_to_story;
-use crate::tools::lecture::{items, link};
+use crate::timeline::branches::state::BranchAction;
 
 const SPECIMEN: &str = include_str!("../../../../../../tests/specimens/playlist-2.txt");
 /// The positions of the specimen's items that this release knows.

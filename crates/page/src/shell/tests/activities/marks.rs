@@ -3,20 +3,20 @@
 use std::rc::Rc;
 
 use super::*;
+use crate::features::lessons::course::Achievement;
+use crate::features::lessons::state::{HandInAction, LessonAction, LoadState, MarksAction};
+use crate::features::runs::state::RunsAction;
+use crate::features::story::notes;
 use crate::lesson::Passage;
 use crate::lesson::code::Code;
 use crate::lesson::pasted::Source;
 use crate::model::action::{Action, LeaveAction, OpenAction, PageAction, StoryAction};
 use crate::model::activity::PlaceId;
-use crate::model::course::Achievement;
 use crate::model::input::Input;
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::{HandInAction, LessonAction, LoadState, MarksAction};
-use crate::model::runs::RunsAction;
 use crate::shell::course::progress_file;
 use crate::shell::model::StartupInput;
 use crate::shell::visit::reload::{self, TabMemory};
-use crate::time::notes;
 
 const CODES: &str = include_str!("../../../../../../tests/specimens/codes.txt");
 

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use crate::run::storage::Storage;
+use crate::features::runs::storage::Storage;
 
 #[derive(Clone, Default)]
 pub struct MemoryStorage {

@@ -1,15 +1,15 @@
 //! Tests that time, *Next* and a "what if" behave alike in every activity.
 
 use super::*;
-use crate::activities::lesson::show;
-use crate::activities::story::find_way_back;
 use crate::examples::scenarios::FIGURE_8_ENDINGS;
+use crate::features::events::state::EventListAction;
+use crate::features::lecture::notes_window::PresenterMsg;
+use crate::features::lessons::show;
+use crate::features::story::find_way_back;
+use crate::features::why::state::ExplainAction;
 use crate::model::action::{Action, Command, PageAction, StoryAction, TimeAction, ToolAction};
-use crate::model::event_list::EventListAction;
-use crate::model::explain::ExplainAction;
 use crate::model::input::Input;
 use crate::model::msg::Msg;
-use crate::model::presenter::PresenterMsg;
 
 /// Returns the activities that narrate a run, each at a stop, with reduced motion so that *Next* arrives at once.
 fn list_narrations() -> Vec<(&'static str, Tab)> {

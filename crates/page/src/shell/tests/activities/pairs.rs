@@ -1,14 +1,14 @@
 //! Goes from every activity to every other one, and back.
 
 use super::*;
-use crate::activities::lesson::show;
-use crate::activities::story::Navigator;
+use crate::features::lessons::place::{AnswerState, SolutionState};
+use crate::features::lessons::show;
+use crate::features::runs::autosave::needs_saving;
+use crate::features::story::Navigator;
 use crate::long_runs::sized;
 use crate::model::action::{Action, Command, LeaveAction, OpenAction, PageAction, TimeAction, ToolAction};
-use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::msg::Msg;
 use crate::recording::link::locks::Locks;
-use crate::run::autosave::needs_saving;
 
 /// Returns each activity after it has been used, with the entrance's name.
 fn list_used_tabs(seed: u64) -> Vec<(&'static str, Tab)> {

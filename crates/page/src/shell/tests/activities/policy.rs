@@ -1,11 +1,11 @@
 //! Tests that every way to an action meets the same policy.
 
 use super::tab::Tab;
+use crate::features::commands::console::edit::Edit;
+use crate::features::search::items;
 use crate::model::action::{Action, Command, OpenAction, TimeAction};
-use crate::model::editing::Edit;
 use crate::model::policy::{Awaited, Owner, Refusal};
 use crate::recording::link::locks::Lock;
-use crate::tools::find::palette::items;
 
 fn enter(tab: &mut Tab, line: &str) {
     tab.send(Edit::Type(line.into()));

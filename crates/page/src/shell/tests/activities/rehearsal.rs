@@ -3,17 +3,17 @@
 use super::lecture::{make_link, press_until};
 use super::saving::{edit_lecture, notice, tell, type_line};
 use super::*;
-use crate::activities::story::find_way_back;
+use crate::features::demo::state::DemoAction;
+use crate::features::lecture::item::Item;
+use crate::features::lecture::state::LectureAction;
+use crate::features::runs::state::RunsAction;
+use crate::features::runs::storage::Storage;
+use crate::features::story::find_way_back;
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, StoryAction};
-use crate::model::branches::BranchAction;
-use crate::model::demo::DemoAction;
 use crate::model::input::Input;
-use crate::model::lecture::LectureAction;
-use crate::model::lecture::item::Item;
-use crate::model::runs::RunsAction;
 use crate::recording::saved;
-use crate::run::storage::Storage;
 use crate::shell::tests::stage::enter;
+use crate::timeline::branches::state::BranchAction;
 
 fn record(lines: &[&str]) -> Tab {
     let mut tab = Tab::open("");

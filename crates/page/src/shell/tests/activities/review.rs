@@ -1,10 +1,10 @@
 //! A review of missed questions goes on after a reload.
 
 use super::*;
+use crate::features::be_a_server::state::PracticeAction;
+use crate::features::lessons::progress::FILE_HEADER;
+use crate::features::runs::storage::Storage;
 use crate::model::input::Input;
-use crate::model::lesson::progress::FILE_HEADER;
-use crate::model::practice::PracticeAction;
-use crate::run::storage::Storage;
 
 #[test]
 fn a_reload_keeps_the_review_with_its_names_and_its_next_question() {

@@ -3,19 +3,19 @@
 use std::rc::Rc;
 
 use super::*;
+use crate::features::lecture::item::Item;
+use crate::features::lecture::state::{LectureAction, NamedRun};
+use crate::features::lessons::progress::FILE_HEADER;
+use crate::features::runs::file_kind::FileKind;
+use crate::features::runs::state::RunsAction;
+use crate::features::runs::storage::Storage;
 use crate::model::action::OpenAction;
-use crate::model::branches::BranchAction;
 use crate::model::input::Input;
-use crate::model::lecture::item::Item;
-use crate::model::lecture::{LectureAction, NamedRun};
-use crate::model::lesson::progress::FILE_HEADER;
 use crate::model::msg::Msg;
-use crate::model::runs::RunsAction;
-use crate::run::storage::Storage;
 use crate::shell::course::progress_file;
 use crate::shell::storage;
 use crate::shell::tests::lecture_link::pack_first_format;
-use crate::tools::runs::file_kind::FileKind;
+use crate::timeline::branches::state::BranchAction;
 
 const SPECIMEN: &str = include_str!("../../../../../../tests/specimens/backup-1.txt");
 

@@ -3,10 +3,10 @@
 use super::attempts::{is_solved, open_and_type};
 use super::saving::{drop_file, type_line};
 use super::*;
-use crate::activities::lesson::homework::make_hand_in;
+use crate::features::lessons::homework::make_hand_in;
+use crate::features::lessons::state::HandInAction;
+use crate::features::runs::state::RunsAction;
 use crate::model::input::Input;
-use crate::model::lesson::HandInAction;
-use crate::model::runs::RunsAction;
 
 const HOMEWORK: &str = "#homework=elect-s3,stop-the-service";
 

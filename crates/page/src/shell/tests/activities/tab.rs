@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use super::memory_storage::MemoryStorage;
-use crate::activities::lesson::LoadState;
+use crate::features::lessons::LoadState;
+use crate::features::lessons::effects::LessonEffect;
+use crate::features::runs::storage::{list_runs, load_last_open, load_progress, load_runs, student};
 use crate::model::activity::{HistoryChange, HistoryEntry, PlaceId};
 use crate::model::input::Input;
-use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::{Effect, Msg};
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
-use crate::run::storage::{list_runs, load_last_open, load_progress, load_runs, student};
 use crate::shell::model::{Model, StartupInput};
 use crate::shell::storage;
 use crate::shell::tests::decide;

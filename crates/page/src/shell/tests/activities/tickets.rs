@@ -1,11 +1,11 @@
 //! Tests that a reply is dropped once its ticket is no longer valid.
 
 use super::tab::Tab;
-use crate::model::live::{Connection, LiveReport};
+use crate::features::real_servers::state::{Connection, LiveReport};
+use crate::features::rules::state::SearchAction;
+use crate::features::runs::state::RunsAction;
 use crate::model::msg::Msg;
 use crate::model::reply::{Reply, Ticket};
-use crate::model::runs::RunsAction;
-use crate::model::search::SearchAction;
 use crate::raft::rules::Rule;
 
 fn take_ticket(tab: &mut Tab) -> Ticket {

@@ -7,17 +7,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::saving::{edit_lecture, solve, tell, type_line};
 use super::*;
+use crate::features::lecture::item::Item;
+use crate::features::lecture::state::LectureAction;
+use crate::features::lessons::progress::Progress;
+use crate::features::runs::autosave::is_about_unsaved_run;
+use crate::features::runs::state::{RunsAction, show_name};
+use crate::features::runs::storage::Storage;
 use crate::long_runs::sized;
 use crate::model::action::{OpenAction, SeekAction};
-use crate::model::branches::BranchAction;
 use crate::model::input::Input;
-use crate::model::lecture::LectureAction;
-use crate::model::lecture::item::Item;
-use crate::model::lesson::progress::Progress;
-use crate::model::runs::{RunsAction, show_name};
 use crate::recording::{Recording, saved};
-use crate::run::autosave::is_about_unsaved_run;
-use crate::run::storage::Storage;
+use crate::timeline::branches::state::BranchAction;
 use crate::words::language::phrase;
 use lectures::LectureAct;
 

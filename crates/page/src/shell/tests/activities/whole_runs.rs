@@ -2,15 +2,15 @@
 
 use super::saving::drop_file;
 use super::*;
+use crate::features::commands::console::edit::Edit;
+use crate::features::commands::queue::state::Queue;
+use crate::features::share::state::LinkOption;
 use crate::long_runs::sized;
 use crate::model::action::{Command, SeekAction};
-use crate::model::branches::BranchAction;
-use crate::model::editing::Edit;
-use crate::model::queue::Queue;
-use crate::model::sharing::LinkOption;
 use crate::recording::Recording;
 use crate::recording::link::locks::Lock;
 use crate::story::Action;
+use crate::timeline::branches::state::BranchAction;
 
 const LINES: [&str; 12] = [
     "set x 1",

@@ -1,24 +1,24 @@
 //! Tests plans, lessons that are handed out, and links to runs with notes.
 
 use super::*;
-use crate::first_screen::guide::awaits_play;
-use crate::first_screen::stage::way_on;
-use crate::first_screen::stops::heading::{self, Heading};
+use crate::features::guide::awaits_play;
+use crate::features::guide::stops::heading::{self, Heading};
+use crate::features::lecture::item::{Item, Subject};
+use crate::features::lecture::plan;
+use crate::features::lecture::state::LectureAction;
+use crate::features::share::state::ShareAction;
+use crate::features::stage::way_on;
+use crate::features::story::notes;
 use crate::lesson::hand_out::Included;
 use crate::lesson::parcel;
 use crate::model::action::{Action, OpenAction};
 use crate::model::input::Input;
 use crate::model::keys::message_for;
-use crate::model::lecture::LectureAction;
-use crate::model::lecture::item::{Item, Subject};
 use crate::model::msg::Msg;
-use crate::model::plan;
 use crate::model::press::{Focus, KeyPress};
 use crate::model::reply::Reply;
-use crate::model::sharing::ShareAction;
 use crate::recording::link::Link as RunLink;
 use crate::shell::visit::{address, reload};
-use crate::time::notes;
 
 /// Has the name of one of ours, and a challenge whose name leads to another address.
 const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n---\n## First\nA [term](glossary:term).\n\

@@ -1,18 +1,19 @@
 //! Tests what a step offers: the buttons that its solution needs, and no action that it would refuse.
 
 use super::*;
-use crate::first_screen::guide;
-use crate::first_screen::stage::{answers, menu};
+use crate::features::commands::answers;
+use crate::features::guide;
+use crate::features::lessons::{data, requests};
+use crate::features::search;
+use crate::features::search::state::Item;
+use crate::features::stage::menu;
 use crate::lesson::means::{needs_action_buttons, parse_lines};
 use crate::lesson::verdict::verify_code;
 use crate::model::action::{Action, Command, ToolAction};
 use crate::model::layout::Tool;
-use crate::model::lesson::{data, requests};
-use crate::model::palette::items::Item;
 use crate::model::reply::Reply;
 use crate::script::{self, Line};
 use crate::story;
-use crate::tools::find::palette;
 
 /// Opens a challenge, and presses buttons of its box, each given by its label and its target.
 fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
@@ -88,10 +89,10 @@ fn a_task_offers_no_action_that_it_would_refuse() {
     learn(&mut model, LessonAction::Skip);
     assert_eq!(list_menu(&mut model, 2), ["Crash", "Time out", "Send it a write"]);
     let cuts_off = |item: &Item| item.hint.starts_with("partition S");
-    assert!(!palette::items::all(&model.page()).iter().any(cuts_off));
+    assert!(!search::items::all(&model.page()).iter().any(cuts_off));
     learn(&mut model, LessonAction::TakeOver);
     assert!(list_menu(&mut model, 3).contains(&"Cut off".to_string()));
-    assert!(palette::items::all(&model.page()).iter().any(cuts_off));
+    assert!(search::items::all(&model.page()).iter().any(cuts_off));
 }
 
 #[test]
@@ -209,7 +210,7 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
     for msg in [LessonAction::Skip, LessonAction::Solution, LessonAction::Solution] {
         learn(&mut model, msg);
     }
-    model.with_lesson(lesson::steps::show_outcome);
+    model.with_lesson(lessons::steps::show_outcome);
     assert_eq!(model.open_lesson().at.solution, SolutionState::Closed);
     enter_line(&mut model, "timeout S3");
     watch(&mut model);

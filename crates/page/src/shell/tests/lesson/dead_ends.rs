@@ -1,9 +1,9 @@
 //! Tests that no learner gets stuck without being told why.
 
 use super::*;
+use crate::features::lessons::data;
 use crate::model::action::{Command, PageAction, TimeAction};
 use crate::model::input::Input;
-use crate::model::lesson::data;
 use crate::sim::statement::ClientId;
 
 /// Opens a step or a challenge, and watches the effect of each line.
@@ -55,7 +55,7 @@ fn no_solution_passes_through_a_dead_end() {
         for line in model.open_lesson().task().unwrap().solution.clone().lines() {
             assert_eq!(model.open_lesson().at.outlook.dead_end, None, "{}, before {line}", listed.id);
             enter_line(&mut model, line);
-            lesson::consequence::finish_delivery(model.run_mut());
+            lessons::consequence::finish_delivery(model.run_mut());
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Tests a link that holds several challenges.
 
 use super::*;
-use crate::activities::lesson::homework;
-use crate::first_screen::stops;
-use crate::model::lesson::link::read_homework;
+use crate::features::guide::stops;
+use crate::features::lessons::homework;
+use crate::features::lessons::link::read_homework;
+use crate::features::share::state::ShareAction;
 use crate::model::msg::Msg;
 use crate::model::parameters::Parameters;
-use crate::model::sharing::ShareAction;
 use crate::shell::visit::address;
 
 const LINK: &str = "#homework=everybody-wins,vote-for-both";

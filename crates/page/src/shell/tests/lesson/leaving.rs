@@ -1,11 +1,11 @@
 //! Tests the ways out of panes, lessons and scenarios.
 
 use super::*;
+use crate::features::share::state::ShareAction;
 use crate::model::action::{Action, OpenAction, PageAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::panes::Pane;
 use crate::model::press::{Focus, KeyPress};
-use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 
 fn press_escape(model: &mut Model, on: Focus) {

@@ -1,11 +1,11 @@
 //! Tests opening, navigating and leaving lessons.
 
 use super::*;
+use crate::features::runs::autosave::needs_saving;
 use crate::model::action::{Action, OpenAction, PageAction};
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
 use crate::page_fixture;
-use crate::run::autosave::needs_saving;
 
 #[test]
 fn leaving_a_lesson_restores_the_previous_run() {
@@ -130,6 +130,6 @@ fn only_a_link_that_is_not_in_the_list_counts_as_unknown() {
         learn(&mut model, LessonAction::Show);
         update(&mut model, LessonAction::Open(link.clone()));
         update(&mut model, Reply::CourseFile { file: link.file, text: Err("it failed".into()) });
-        assert_eq!(lesson::steps::is_unknown_link(model.open_lesson(), &model.visitor.course), is_unknown);
+        assert_eq!(lessons::steps::is_unknown_link(model.open_lesson(), &model.visitor.course), is_unknown);
     }
 }

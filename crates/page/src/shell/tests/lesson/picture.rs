@@ -1,14 +1,14 @@
 //! The picture, the sentence above it and the Write button match a lesson's text.
 
 use super::*;
-use crate::activities::lesson::subject::{LogSummary, folds_logs, summarize_logs};
 use crate::facts::{self, Activity};
-use crate::first_screen::guide::{alarm, shows_headline, write_headline};
-use crate::first_screen::stage::network;
+use crate::features::guide::{alarm, shows_headline, write_headline};
+use crate::features::lessons::data;
+use crate::features::lessons::requests::{delivery_statements, upcoming};
+use crate::features::lessons::subject::{LogSummary, folds_logs, summarize_logs};
+use crate::features::stage::network;
 use crate::lesson::means::strip_expectations;
 use crate::model::action::{Command, PageAction, ToolAction};
-use crate::model::lesson::data;
-use crate::model::lesson::requests::{delivery_statements, upcoming};
 use crate::model::panes::Pane;
 use crate::model::reply::Reply;
 use crate::raft::{Index, Term};
@@ -53,7 +53,7 @@ fn folded_logs_open_for_an_answer_that_writes_or_on_request_and_fold_again_in_th
 #[test]
 fn a_step_finds_its_subject_unless_its_author_names_one() {
     let find = |lesson, step| {
-        let subject = lesson::subject::of(&open_step(lesson, step).page());
+        let subject = lessons::subject::of(&open_step(lesson, step).page());
         (subject.has_logs, subject.has_data)
     };
     assert_eq!(find("02-leader-election", "nobody-leads-yet"), (false, false));
@@ -68,7 +68,7 @@ fn a_step_finds_its_subject_unless_its_author_names_one() {
 fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
     let list = |step| {
         let model = open_step("16-pre-vote", step);
-        let options = lesson::options::list(model.open_lesson(), &model.run().frame.cluster);
+        let options = lessons::options::list(model.open_lesson(), &model.run().frame.cluster);
         Vec::from_iter(options.iter().map(ToString::to_string)).join(" ")
     };
     assert_eq!(list("back-from-the-desert"), "");

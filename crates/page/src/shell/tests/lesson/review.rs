@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use super::*;
-use crate::activities::lesson::renaming::rename_servers;
-use crate::first_screen::stops;
+use crate::features::be_a_server::state::PracticeAction;
+use crate::features::guide::stops;
+use crate::features::lessons::data;
+use crate::features::lessons::progress::FILE_HEADER;
+use crate::features::lessons::renaming::rename_servers;
 use crate::long_runs::sized;
 use crate::model::action::Action;
 use crate::model::input::Input;
 use crate::model::layout::LibraryTab;
-use crate::model::lesson::data;
-use crate::model::lesson::progress::FILE_HEADER;
-use crate::model::practice::PracticeAction;
 use crate::page_fixture;
 
 fn visit(progress: String, day: u32) -> Model {

@@ -1,10 +1,10 @@
 //! Tests presented steps.
 
 use super::*;
-use crate::activities::lesson::presenter::SpeakerNotes;
-use crate::activities::lesson::{notes_keys, slide};
+use crate::features::inside::state::InsideAction;
+use crate::features::lessons::presenter::SpeakerNotes;
+use crate::features::lessons::{notes_keys, slide};
 use crate::model::action::{Action, PageAction, RingAction};
-use crate::model::inside::InsideAction;
 use crate::model::layout::Tool;
 use crate::model::press::{Focus, KeyPress};
 use crate::recording::link::locks::Lock;

@@ -2,14 +2,14 @@
 
 use super::tabs::{caption, reload};
 use super::*;
-use crate::first_screen::demo_editor;
+use crate::features::demo::editor;
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Move;
 use crate::model::msg::Msg;
 
 /// Returns for each line of the demo whether it is marked.
 fn list_marks(model: &Model) -> Vec<bool> {
-    demo_editor::list_rows(model.run()).iter().map(|row| row.mark.is_some()).collect()
+    editor::list_rows(model.run()).iter().map(|row| row.mark.is_some()).collect()
 }
 
 fn open_file(name: &str) -> Action {

@@ -2,12 +2,12 @@
 
 use super::tabs::reload_file;
 use super::*;
-use crate::activities::lesson::homework::{get_identity, make_hand_in};
+use crate::features::lessons::homework::{get_identity, make_hand_in};
+use crate::features::runs::storage::Storage;
 use crate::lesson::data::Part;
 use crate::model::input::Input;
 use crate::model::panes::Pane;
 use crate::recording::link::locks::Lock;
-use crate::run::storage::Storage;
 use crate::shell::storage::run_effect;
 use crate::shell::tests::activities::memory_storage::MemoryStorage;
 

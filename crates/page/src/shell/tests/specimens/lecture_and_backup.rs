@@ -1,8 +1,8 @@
 //! Tests that the lecture, the backup and the progress that commit f4dc7ca0 wrote open completely.
 
 use super::*;
+use crate::features::lecture::item::{Item, Subject};
 use crate::model::action::{Action, OpenAction};
-use crate::model::lecture::item::{Item, Subject};
 use crate::model::msg::Msg;
 
 fn open_file(name: &str) -> Action {

@@ -2,15 +2,15 @@
 
 use super::tabs::reload;
 use super::*;
+use crate::features::lessons::link::Link as LessonLink;
+use crate::features::lessons::place::AnswerState;
+use crate::features::runs::pending::Request;
+use crate::features::runs::state::hash_text;
 use crate::lesson::json;
 use crate::model::action::{Action, OpenAction, SeekAction};
 use crate::model::input::Input;
-use crate::model::lesson::link::Link as LessonLink;
-use crate::model::lesson::place::AnswerState;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
-use crate::model::runs::hash_text;
-use crate::model::storage::Request;
 use crate::page_fixture;
 use crate::recording::Player;
 use crate::shell::tests::stage::enter;

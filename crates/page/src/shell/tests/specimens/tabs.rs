@@ -3,14 +3,14 @@
 use serde_json::Value;
 
 use super::specimen;
-use crate::activities::lesson::slide;
 use crate::base::direction::Direction;
+use crate::features::events::kind::note_of;
+use crate::features::lessons::place::{AnswerState, SolutionState};
+use crate::features::lessons::progress::StepOutcome;
+use crate::features::lessons::slide;
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::PlaceId;
-use crate::model::event_list::kind::note_of;
 use crate::model::input::Input;
-use crate::model::lesson::place::{AnswerState, SolutionState};
-use crate::model::lesson::progress::StepOutcome;
 use crate::page_fixture;
 use crate::raft::{ServerId, Time};
 use crate::recording::link::locks::Lock;

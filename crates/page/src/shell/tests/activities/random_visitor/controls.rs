@@ -5,12 +5,27 @@
 
 use super::replies::SEARCHED_RULE;
 use super::step::{Aim, Intent, Verb};
-use crate::activities::lesson::homework;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::facts::{self, TimeLeft};
-use crate::first_screen::guide;
-use crate::first_screen::stage::{self, faults, menu, network, schedule, skip};
+use crate::features::be_a_server::state::PracticeAction;
+use crate::features::commands::console::edit::Edit;
+use crate::features::commands::skip;
+use crate::features::events::state::EventListAction;
+use crate::features::guide;
+use crate::features::lecture::item::Item;
+use crate::features::lecture::state::LectureAction;
+use crate::features::lessons::homework;
+use crate::features::lessons::place::SolutionState;
+use crate::features::lessons::state::{HandInAction, LessonAction, MarksAction};
+use crate::features::real_servers::state::LiveAction;
+use crate::features::rules::state::{SearchAction, SearchStatus};
+use crate::features::runs::state::RunsAction;
+use crate::features::script::state::ScriptAction;
+use crate::features::search::items;
+use crate::features::share::state::ShareAction;
+use crate::features::stage::actions;
+use crate::features::stage::{self, faults, menu, network, schedule};
 use crate::lesson::marks::Namesakes;
 use crate::lesson::means::needs_action_buttons;
 use crate::lesson::pasted::Source;
@@ -19,28 +34,14 @@ use crate::model::action::{
     UserAction,
 };
 use crate::model::activity::Role;
-use crate::model::branches::BranchAction;
-use crate::model::editing::Edit;
-use crate::model::event_list::EventListAction;
 use crate::model::keys::ACTIONS;
 use crate::model::layout::{LibraryTab, Overlay, SurfaceKind, Tool};
-use crate::model::lecture::LectureAction;
-use crate::model::lecture::item::Item;
-use crate::model::lesson::place::SolutionState;
-use crate::model::lesson::{HandInAction, LessonAction, MarksAction};
-use crate::model::live::LiveAction;
-use crate::model::practice::PracticeAction;
-use crate::model::runs::RunsAction;
-use crate::model::script_runner::ScriptAction;
-use crate::model::search::{SearchAction, SearchStatus};
-use crate::model::sharing::ShareAction;
 use crate::raft::Time;
 use crate::recording::link::locks::Lock;
-use crate::run::actions;
 use crate::shell::model::Model;
 use crate::story;
 use crate::story::data::{Data, Sight};
-use crate::tools::find::palette::items;
+use crate::timeline::branches::state::BranchAction;
 
 const CLASS: &str = include_str!("../../../../../../../tests/specimens/hand-ins.txt");
 

@@ -6,25 +6,25 @@ use std::rc::Rc;
 
 use super::super::describe;
 use super::super::tab::Tab;
-use crate::activities::{lesson, story};
+use crate::features::commands::console::issued::{Listing, Source};
+use crate::features::commands::console::line::{CommandReply, LineContent};
+use crate::features::commands::console::output::Output;
+use crate::features::commands::queue::state::Queue;
+use crate::features::commands::transcript::state::ItemKey;
+use crate::features::lessons::place::SolutionState;
+use crate::features::lessons::state::LoadState;
+use crate::features::{lessons, story};
 use crate::lesson::{Challenge, Means};
 use crate::model::activity::{Activity as PageActivity, Role};
-use crate::model::console::issued::{Listing, Source};
-use crate::model::console::line::{CommandReply, LineContent};
-use crate::model::console::output::Output;
-use crate::model::job::Job as PageJob;
 use crate::model::layout::SurfaceKind;
-use crate::model::lesson::LoadState;
-use crate::model::lesson::place::SolutionState;
-use crate::model::queue::Queue;
 use crate::model::run::Run as PageRun;
-use crate::model::transcript::ItemKey;
 use crate::raft::Time;
 use crate::recording::link::locks::Locks;
 use crate::recording::{CommandLine, Frame, Moment, Player, Recording, Timed};
 use crate::shell::model::Model;
 use crate::shell::tests::find_reply;
 use crate::sim::statement::Statement;
+use crate::timeline::job::Job as PageJob;
 use crate::words::language::phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -366,7 +366,7 @@ impl Observation {
             now: run.map_or(Time(0), |run| run.now),
             is_playing: model.page().is_playing(),
             is_between_stops: run
-                .is_some_and(|run| story::is_under_way(run) || lesson::show::is_under_way(run)),
+                .is_some_and(|run| story::is_under_way(run) || lessons::show::is_under_way(run)),
             job: run.and_then(Job::of),
             field: model.place.screen.field.input.clone(),
             runs_lines_exactly: model.visitor.runs_lines_exactly,

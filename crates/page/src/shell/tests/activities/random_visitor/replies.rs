@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::super::tab::Tab;
+use crate::features::real_servers::state::{self as live, LiveReport};
+use crate::features::rules::worker::{SearchRequest, WorkerReport};
 use crate::live::memory::MemoryCluster;
 use crate::live::settings::ClusterInfo;
-use crate::model::live::{self, LiveReport};
 use crate::model::msg::{Effect, Msg};
 use crate::model::reply::{Reply as PageReply, Ticket};
-use crate::model::search::worker::{SearchRequest, WorkerReport};
 use crate::raft::Micros;
 use crate::raft::rules::Rule;
 use crate::shell::tests::decide;

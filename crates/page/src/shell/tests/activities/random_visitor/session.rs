@@ -8,14 +8,14 @@ use super::controls::{self, Control};
 use super::observation::Observation;
 use super::replies::{Replies, Reply};
 use super::step::{Aim, Intent, Step, Verb};
+use crate::features::commands::console::edit::Edit;
+use crate::features::search::action::PaletteAction;
+use crate::features::search::state::Item;
+use crate::features::share::state::ShareAction;
 use crate::model::action::{Action, Command};
-use crate::model::editing::Edit;
 use crate::model::input::Input;
 use crate::model::msg::Msg;
-use crate::model::palette::PaletteAction;
-use crate::model::palette::items::Item;
 use crate::model::screen::Dialog;
-use crate::model::sharing::ShareAction;
 
 /// The real microseconds between two frames.
 const FRAME_MICROS: f64 = 100_000.0;

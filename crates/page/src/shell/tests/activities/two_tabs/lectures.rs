@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::super::lecture::{make_link, press_until};
 use super::super::memory_storage::MemoryStorage;
 use super::*;
-use crate::activities::story::find_way_back;
+use crate::features::story::find_way_back;
 use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
 use crate::model::input::Input;
 use crate::shell::lecture::playing;

@@ -1,0 +1,32 @@
+//! The features of the page, by the names that the screen shows. Each has its state, its actions and its functions.
+
+pub mod announcements;
+pub mod article;
+pub mod be_a_server;
+pub mod chart;
+pub mod commands;
+pub mod compare;
+pub mod demo;
+pub mod events;
+pub mod figure_2;
+pub mod guide;
+pub mod history;
+pub mod inside;
+pub mod inspector;
+pub mod lecture;
+pub mod lessons;
+pub mod log_editor;
+pub mod pictures;
+pub mod puzzles;
+pub mod reads;
+pub mod real_servers;
+pub mod rules;
+pub mod runs;
+pub mod screen;
+pub mod script;
+pub mod search;
+pub mod share;
+pub mod slide;
+pub mod stage;
+pub mod story;
+pub mod why;

@@ -1,0 +1,494 @@
+//! Runs a line from the console: a statement, a seek, a new setup, an expectation or `help`.
+
+pub mod page_commands;
+mod status;
+
+use std::mem::replace;
+
+use crate::base::clock;
+use crate::features::commands::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
+use crate::features::commands::console::{mistakes, pasting};
+use crate::features::commands::named_clients::mentions;
+use crate::features::commands::{self, EnteredLine, Manner, queue};
+use crate::features::lessons;
+use crate::features::lessons::requests;
+use crate::features::log_editor::starting_logs;
+use crate::features::runs::autosave;
+use crate::features::screen;
+use crate::features::search;
+use crate::features::stage::state::{Help, Mistake, Stage};
+use crate::model::activity::{Activity, Role};
+use crate::model::context::{Context, Request};
+use crate::model::layout::Tool;
+use crate::model::policy::Refusal;
+use crate::model::run::Run;
+use crate::model::screen::Screen;
+use crate::raft::{Micros, Time};
+use crate::recording::{Author, Moment, Player};
+use crate::script::cause::{Cause, Vocabulary};
+use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
+use crate::script::parse::parse_lines;
+use crate::script::{self, Error, Line, Names};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::{Given, Setup, Statement};
+use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::timeline::{branches, loading};
+use crate::words::language::phrase;
+
+/// Where a line of text comes from, which decides how it is run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Entrance {
+    pub author: Author,
+    pub manner: Manner,
+    /// Whether help and mistakes are printed in the transcript, instead of under the field.
+    pub is_terminal: bool,
+}
+
+/// Why a line hasn't succeeded.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Failure {
+    /// It wasn't run, and nothing has shown that yet.
+    Mistake(Box<Mistake>),
+    /// The transcript has shown this reason.
+    Reported(String),
+}
+
+impl Entrance {
+    /// Returns the entrance of lines that run exactly as they are written, and print their errors.
+    pub fn exact(author: Author) -> Entrance {
+        Entrance { author, manner: Manner::Exact, is_terminal: true }
+    }
+}
+
+impl From<Mistake> for Failure {
+    fn from(mistake: Mistake) -> Failure {
+        Failure::Mistake(Box::new(mistake))
+    }
+}
+
+impl From<Failure> for Mistake {
+    fn from(failure: Failure) -> Mistake {
+        match failure {
+            Failure::Mistake(mistake) => *mistake,
+            Failure::Reported(reason) => Mistake::new(None, reason),
+        }
+    }
+}
+
+/// Runs a line of text. `spelling` is the line as it was entered, before a prompt or `redis-cli` was dropped from it.
+///
+/// # Errors
+///
+/// If the line can't be read, is refused, or states an expectation that doesn't hold.
+pub fn run_line(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    spelling: &str,
+    entrance: Entrance,
+) -> Result<(), Failure> {
+    let text = without_slash(text);
+    let spelling = without_slash(spelling);
+    match page_commands::run(run, role, cx, text, spelling, entrance) {
+        Some(result) => result.map_err(Failure::Reported)?,
+        None => run_script_line(run, role, cx, text, spelling, entrance)?,
+    }
+    // The next line of a paste must find the queue as it would after a message of its own.
+    commands::release_due(run, role, cx);
+    Ok(())
+}
+
+/// Runs a line of the script language.
+fn run_script_line(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    spelling: &str,
+    entrance: Entrance,
+) -> Result<(), Failure> {
+    let cluster = &run.frame.cluster;
+    let parsed = match entrance.manner {
+        Manner::Managed => pasting::parse_after_queue(run, text),
+        Manner::Exact => parse(&run.player.checked().cluster, text),
+    };
+    let lines = match parsed {
+        Ok(lines) => lines,
+        Err(error) if entrance.is_terminal => {
+            return Err(Failure::Reported(report_mistake(run, role, cx, text, error)));
+        }
+        Err(error) => return Err(mistakes::of_syntax(cluster, text, &error).into()),
+    };
+    if !entrance.is_terminal {
+        if let [Line::Help(topic)] = &lines[..] {
+            return open_help(&mut run.stage, cx.screen, topic.as_deref());
+        }
+        if let Some(mistake) = mistakes::of_restart(cluster, text) {
+            run.last_statement.refused = Some(mistake.reason.clone());
+            return Err(mistake.into());
+        }
+    }
+    let statements = list_statements(&lines).unwrap_or_default();
+    let type_mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
+    if entrance.is_terminal || entrance.manner == Manner::Exact || !commands::takes_turns(&statements) {
+        let result = run_parsed(run, role, cx, text, spelling, lines, entrance);
+        for remark in type_mistake.and_then(describe_correction).into_iter().chain(script::hint(text)) {
+            print_line(run, LineContent::Remark(remark));
+        }
+        return result.map_err(Failure::Reported);
+    }
+    // A request that is under way may still change the type of a key.
+    if let Some(mistake) = type_mistake.filter(|_| !queue::has_open_request(&run.stage, cluster)) {
+        return Err(mistake.into());
+    }
+    let result = run_parsed(run, role, cx, text, spelling, lines, entrance);
+    screen::watch_command(run, cx.screen);
+    result.map_err(Failure::Reported)
+}
+
+/// Returns the statements of parsed lines; `None` if one of the lines is no statement.
+pub(crate) fn list_statements(lines: &[Line]) -> Option<Vec<Statement>> {
+    lines
+        .iter()
+        .map(|line| if let Line::Act(statement) = line { Some(statement.clone()) } else { None })
+        .collect()
+}
+
+fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) -> Result<(), Failure> {
+    screen.open_tool(Tool::Commands);
+    stage.help = Some(match topic {
+        None => Help::Overview,
+        Some(topic) if page_commands::is_page_topic(topic) => Help::Topic(page_commands::describe_page()),
+        Some(topic) => Help::Topic(script::help(Some(topic)).map_err(|reason| Mistake::new(None, reason))?),
+    });
+    Ok(())
+}
+
+/// What a line without a statement has done.
+enum Done {
+    /// It needs no answer, because the clock shows the result.
+    TimePassed,
+    /// The run in which it was entered is gone.
+    NewRun,
+    Held,
+    Help(String),
+}
+
+/// Runs the lines that `text` stands for.
+fn run_parsed(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    spelling: &str,
+    mut lines: Vec<Line>,
+    entrance: Entrance,
+) -> Result<(), String> {
+    if let Some(lesson) = role.lesson() {
+        lines
+            .iter_mut()
+            .for_each(|line| requests::fit_typed(lesson, &run.player.checked().cluster, text, line));
+    }
+    if lines.iter().all(|line| matches!(line, Line::Act(_))) {
+        return run_command(run, role, cx, text, spelling, lines, entrance);
+    }
+    // A statement that stands at a certain time doesn't wait for its turn.
+    let exact = Entrance { manner: Manner::Exact, ..entrance };
+    if lines.len() == 1 {
+        return run_command(run, role, cx, text, spelling, lines, exact);
+    }
+    let mut result = Ok(());
+    for line in lines {
+        let text = match &line {
+            // A printed line leaves c1 out.
+            Line::Act(Statement::Ask { client, operation }) if mentions(text, *client) => {
+                format!("{client}: {operation}")
+            }
+            other => other.to_string(),
+        };
+        result = result.and(run_command(run, role, cx, &text, &text, vec![line], exact));
+    }
+    result
+}
+
+/// Runs what *Commands* lists as one command: any number of statements, or one other line.
+fn run_command(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    spelling: &str,
+    lines: Vec<Line>,
+    Entrance { author, manner, .. }: Entrance,
+) -> Result<(), String> {
+    let slot = run.find_end_of_output();
+    let mut statements = Vec::new();
+    let mut done = None;
+    for line in lines {
+        done = Some(perform(run, role, cx, line, &mut statements));
+    }
+    let Some(done) = done else { return Ok(()) };
+    if !statements.is_empty() {
+        let mut line = EnteredLine::of_text(statements, author, text);
+        line.text = line.text.map(|_| spelling.into());
+        return commands::execute(run, role, cx, line, manner).map(drop);
+    }
+    let reply = match &done {
+        Ok(Done::NewRun) => return Ok(()),
+        Ok(Done::TimePassed) => CommandReply::None,
+        Ok(Done::Held) => CommandReply::Remark(phrase!("console.holds").to_string()),
+        Ok(Done::Help(_)) => CommandReply::Done,
+        Err(why) => CommandReply::Refused(why.clone()),
+    };
+    run.output_mut().add_command(slot, Unrecorded::of_text(author, text, reply));
+    if let Done::Help(help) = done? {
+        print_line(run, LineContent::Help(help));
+    }
+    Ok(())
+}
+
+/// Prints the line that the user probably meant, or else the parser's error message, and returns it. For an unknown command,
+/// also names the palette item that best matches the text.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn report_mistake(run: &mut Run, role: &Role, cx: &mut Context, text: &str, error: Error) -> String {
+    let fault = ErrorSpan { column: error.column, length: error.length };
+    let correction = describe_correction(mistakes::of_syntax(&run.player.checked().cluster, text, &error));
+    let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
+    let similar =
+        (is_unknown && correction.is_none()).then(|| search::best_match(&cx.page(run, role), text)).flatten();
+    let message = correction.unwrap_or_else(|| error.describe(text));
+    if cx.screen.tool() != Some(Tool::Commands) {
+        run.caption.refuse(run.now, &message);
+    }
+    let reply = CommandReply::Mistake(Some(fault), message.clone());
+    run.list_command(Unrecorded::of_text(Author::Typed, text, reply));
+    if let Some(name) = similar {
+        print_line(run, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
+    }
+    message
+}
+
+/// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
+pub(crate) fn describe_correction(Mistake { offer, alternative, reason, .. }: Mistake) -> Option<String> {
+    let sentence = match alternative {
+        Some(other) => phrase!("mistake.corrected.either", line = offer?, other = other, reason = reason),
+        None => phrase!("mistake.corrected", line = offer?, reason = reason),
+    };
+    Some(sentence.to_string())
+}
+
+/// Removes a leading `/`. People often type the shortcut that opens the command line into it.
+pub(crate) fn without_slash(text: &str) -> &str {
+    text.strip_prefix('/').filter(|rest| !rest.starts_with('/')).unwrap_or(text)
+}
+
+/// Parses a line, and checks that the servers and clients that it names exist.
+pub fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, Error> {
+    let (lines, known) = (script::parse_typed(text)?, known_names(cluster));
+    lines.iter().try_for_each(|line| known.check_in(cluster, line, text))?;
+    Ok(lines)
+}
+
+/// Returns whether a line begins with `expect refused`, in any spelling.
+pub(crate) fn expects_refusal(text: &str) -> bool {
+    parse_lines(text).is_ok_and(|lines| lines.first().is_some_and(Line::expects_refusal))
+}
+
+/// Does what a line says, except that its statement is only added to `statements`.
+fn perform(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    line: Line,
+    statements: &mut Vec<Statement>,
+) -> Result<Done, String> {
+    lessons::consequence::finish_delivery(run);
+    if run.is_seeking_far() && !matches!(line, Line::Run(_) | Line::Help(_)) {
+        run.complete_seek();
+    }
+    if !matches!(line, Line::Expect(_) | Line::Help(_)) {
+        run.last_statement =
+            LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
+    }
+    // A statement is resolved when it is applied.
+    if !matches!(line, Line::Act(_) | Line::At { .. }) {
+        cx.page(run, role).policy().resolve_line(&line).map_err(Refusal::into_reason)?;
+    }
+    match line {
+        Line::Act(statement) => statements.push(statement),
+        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if run.is_live() => {
+            return Err(phrase!("console.real_time").to_string());
+        }
+        Line::Run(span) => go_to(run, role, cx, run.seek_goal().unwrap_or(run.now) + span),
+        Line::RunUntil { condition, within } => {
+            run_until(run, role, cx, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))?
+        }
+        Line::Step(events) => step(run, role, cx, events),
+        Line::At { time, .. } if time < run.now => {
+            return Err(phrase!("console.past", time = clock::seconds(time)).to_string());
+        }
+        Line::At { time, line, .. } => {
+            go_to(run, role, cx, time);
+            if line.is_some() {
+                run.complete_seek();
+            }
+            match line {
+                Some(_) if run.seek_goal().is_some() => return Err(phrase!("console.far").to_string()),
+                Some(line) => return perform(run, role, cx, *line, statements),
+                None => {}
+            }
+        }
+        Line::Cluster(servers) => return start_new_run(run, role, cx, resized_setup(run, servers)),
+        Line::Seed(seed) => return start_new_run(run, role, cx, Setup { seed, ..setup_for_new_run(run) }),
+        Line::Case(_) => return start_new_run(run, role, cx, setup_for_new_run(run)),
+        Line::Given(given) => return set_initial_state(run, role, cx, given),
+        Line::Saved(_) => return Err(phrase!("console.real_run").to_string()),
+        Line::Expect(condition) => {
+            let found = run.last_statement.check(&run.player, &condition);
+            return found
+                .map(|()| Done::Held)
+                .map_err(|found| phrase!("console.fails", found = found).to_string());
+        }
+        Line::Help(topic) => return help(topic.as_deref()).map(Done::Help),
+    }
+    Ok(Done::TimePassed)
+}
+
+pub(crate) fn print_line(run: &mut Run, line: LineContent) {
+    run.print(line);
+}
+
+/// Lets time pass until this moment, and runs the waiting commands on the way.
+pub(crate) fn go_to(run: &mut Run, role: &mut Role, cx: &mut Context, time: Time) {
+    commands::release_until(run, role, cx, time);
+    run.seek_towards(Moment::end_of(time));
+    run.caption.allow_replacement();
+    run.sync();
+}
+
+fn step(run: &mut Run, role: &mut Role, cx: &mut Context, events: u64) {
+    run.pause_to_look();
+    let mut left = events.min(MAX_STATEMENT_EVENTS);
+    while left > 0 && run.player.step() {
+        commands::release_during_jump(run, role, cx);
+        left -= 1;
+    }
+    run.sync();
+}
+
+fn run_until(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    condition: &Condition,
+    within: Micros,
+) -> Result<(), String> {
+    let end = run.now + within;
+    let mut left = MAX_STATEMENT_EVENTS;
+    let mut found = run.last_statement.check(&run.player, condition);
+    while found.is_err() && left > 0 && run.player.next_at().is_some_and(|at| at <= end) {
+        run.player.step();
+        commands::release_during_jump(run, role, cx);
+        left -= 1;
+        found = run.last_statement.check(&run.player, condition);
+    }
+    run.caption.allow_replacement();
+    run.sync();
+    found.map_err(|found| phrase!("console.late", found = found).to_string())
+}
+
+/// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
+/// is open, the other servers start with the logs that they have now.
+fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Given) -> Result<Done, String> {
+    let present = starting_logs::read(&run.frame.cluster);
+    let given = starting_logs::with_known_commands(given, &present);
+    if run.now > Time(0) && role.lesson().is_none() && run.script.is_none() {
+        let setup = starting_logs::setup(Some(run), &present, Some(given));
+        let mut later = starting_logs::begin(setup, &present.table.down)?;
+        later.name = cx.name_new_run(run);
+        cx.screen.notice = Some(starting_logs::announce(&cx.page(run, role)));
+        // The further lines of a paste are for the new run, so the run changes now, and the place afterwards.
+        let earlier = Activity::Run(Box::new(replace(run, later)), replace(role, Role::FreePlay));
+        cx.request(Request::SetAside(earlier));
+        return Ok(Done::NewRun);
+    }
+    // The lines of a set-up arrive one at a time, so add this server's state to the states that earlier lines gave.
+    let mut setup = setup_for_new_run(run);
+    setup.given.retain(|other| other.server != given.server);
+    setup.given.push(given);
+    let earlier = run.player.recording().acts.clone();
+    let is_at_beginning = run.latest == Time(0) && !run.player.recording().is_real();
+    start_new_run(run, role, cx, setup)?;
+    if is_at_beginning {
+        // Apply the earlier statements again, and skip any that the new initial state refuses.
+        earlier.iter().for_each(|act| _ = run.player.act_as(act.statement.clone(), act.line.clone()));
+        run.sync();
+    }
+    Ok(Done::NewRun)
+}
+
+/// Returns the set-up of a run with another number of servers. The initial states that were given to servers are dropped
+/// if time has passed in the run, or if the cluster shrinks.
+fn resized_setup(run: &Run, servers: u16) -> Setup {
+    let mut setup = setup_for_new_run(run);
+    if run.latest > Time(0) || servers < setup.servers {
+        setup.given.clear();
+    }
+    Setup { servers, ..setup }
+}
+
+/// Returns the set-up from which a new run starts. That of real servers only fits their own run.
+fn setup_for_new_run(run: &Run) -> Setup {
+    let recording = run.player.recording();
+    if recording.is_real() {
+        Setup { servers: recording.setup.servers, ..Setup::default() }
+    } else {
+        recording.setup.clone()
+    }
+}
+
+/// Replaces the run with a new one, keeping the layout.
+fn start_new_run(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup) -> Result<Done, String> {
+    let player = Player::new(setup).map_err(|refused| refused.to_string())?;
+    // At time 0, the lines of one set-up are still arriving.
+    let is_worth_keeping = run.latest > Time(0)
+        && run.script.is_none()
+        && autosave::has_own_statements(&cx.page(run, role))
+        && autosave::needs_saving(&cx.page(run, role));
+    replace_run(run, role, cx, player, is_worth_keeping);
+    Ok(Done::NewRun)
+}
+
+/// Goes on with `player` in the same place. If the open run is worth keeping, it is saved, and the new one gets another name.
+fn replace_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player, is_worth_keeping: bool) {
+    let was_real = run.player.recording().is_real();
+    let earlier_run = is_worth_keeping.then(|| autosave::copy_for_storage(run));
+    let dropped = run.stage.queue.describe_dropping();
+    branches::replace_run(run, role, cx, |run, role, cx| loading::begin_with(run, role, cx, player));
+    dropped.into_iter().for_each(|text| print_line(run, LineContent::Remark(text)));
+    if let Some(earlier_run) = earlier_run {
+        cx.screen.notice = (!cx.surface.is_embedded).then(|| autosave::announce_set_aside(&run.name));
+        cx.request(Request::SaveClosed(earlier_run));
+    }
+    if was_real || is_worth_keeping {
+        run.seen = None;
+        run.name = cx.name_new_run(run);
+    }
+}
+
+fn help(topic: Option<&str>) -> Result<String, String> {
+    match topic {
+        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::describe_page()),
+        Some(topic) => script::help(Some(topic)),
+        None => Ok(format!("{}\n\n{}", script::help(None)?, page_commands::describe_page())),
+    }
+}
+
+/// Returns the servers and clients that a statement may name.
+pub(crate) fn known_names(cluster: &Cluster) -> Names {
+    let mut names = Names::of_cluster(0);
+    names.servers.extend(cluster.machines.keys());
+    names.clients.extend(cluster.clients.keys().chain(cluster.loads.keys()));
+    names
+}

@@ -1,0 +1,223 @@
+//! Lists the transcript's items: the branch's lines, the elections and expiries between them, and the commands that still wait.
+
+use crate::facts::{self, Expiry};
+use crate::features::commands::answers;
+use crate::features::commands::console::issued::{Listed, Rank, Source};
+use crate::features::commands::queue::state::Waiting;
+use crate::features::commands::transcript::state::{Content, Item, ItemKey};
+use crate::features::story::notes;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
+use crate::raft::{ServerId, Time};
+use crate::recording::Author;
+use crate::recording::timeline::Timeline;
+use crate::sim::event::EventId;
+use crate::sim::statement::Statement;
+use crate::story::effects;
+use crate::timeline::last_statement::last_event_id;
+use crate::timeline::target::SeekTarget;
+use crate::words::language::{Phrase, phrase};
+
+/// The number of waiting commands that are listed. The others are only counted.
+const MAX_WAITING_ITEMS: usize = 20;
+
+/// A place in a run. The event orders what happened at the same time.
+type Position = (Time, EventId);
+
+/// Returns all items. The commands are in the order in which they were entered, even if some ran later, or still wait.
+pub(super) fn list(page: &RunPage) -> Vec<Item> {
+    let playhead = (page.run.now, last_event_id(&page.run.player));
+    let mut items = Vec::new();
+    let mut reached: Option<Position> = None;
+    for (position, item) in list_lines(page) {
+        if !item.is_undone {
+            let position = playhead.min(position);
+            items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, position)));
+            reached = reached.max(Some(position));
+        }
+        items.push(item);
+    }
+    items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, playhead)));
+    items.extend(count_waiting(page));
+    items
+}
+
+/// Returns the items of all lines in the order of typing, each with the place in the run at which it was entered.
+fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
+    let is_story = notes::are_told(page);
+    // A story's later commands would give its end away.
+    let lines = Vec::from_iter(page.run.listing().list().filter(|it| !(it.is_later && is_story)));
+    let locate = |at: Time| {
+        let events = page.run.player.kept_events();
+        let before = &events[..events.partition_point(|event| event.at < at)];
+        (at, before.last().map_or(EventId(0), |event| event.id))
+    };
+    let mut queued = Vec::new();
+    for line in lines.iter().rev() {
+        queued.extend(line.queued_at.map(|at| (line.rank, locate(at), of_line(page, line))));
+    }
+    for waiting in page.run.stage.queue.commands().take(MAX_WAITING_ITEMS) {
+        let rank = Rank::of_queued(page.run.player.recording(), waiting.entered_at, waiting.line.turn);
+        queued.push((rank, locate(waiting.entered_at), of_waiting(page.run, waiting)));
+    }
+    queued.sort_by_key(|(rank, ..)| *rank);
+    let mut queued = queued.into_iter().peekable();
+    let mut merged = Vec::new();
+    for line in lines.iter().rev().filter(|line| line.queued_at.is_none()) {
+        while let Some((_, position, item)) = queued.next_if(|(rank, ..)| *rank < line.rank) {
+            merged.push((position, item));
+        }
+        let item = of_line(page, line);
+        merged.push(((line.at, item.event.unwrap_or_else(|| find_event_before(page.run, line))), item));
+    }
+    merged.extend(queued.map(|(_, position, item)| (position, item)));
+    merged
+}
+
+/// Returns the latest event before a line that has no event of its own.
+fn find_event_before(run: &Run, line: &Listed) -> EventId {
+    let entries = run.output.entries();
+    let entry = entries.iter().find(|entry| ItemKey::Printed(entry.id) == line.key);
+    entry.map_or(EventId(0), |entry| entry.position.event)
+}
+
+/// Returns the items that count the waiting commands that aren't listed, and the lines of each paste.
+fn count_waiting(page: &RunPage) -> Vec<Item> {
+    let queue = &page.run.stage.queue;
+    let mut items = Vec::new();
+    let unlisted = queue.len().saturating_sub(MAX_WAITING_ITEMS);
+    if unlisted > 0 {
+        let sentence = phrase!("console.waiting", n = unlisted).to_string();
+        items.push(new_item(ItemKey::Unlisted, Content::Sentence(sentence)));
+    }
+    for paste in queue.pastes() {
+        let sentence = phrase!("console.ran.waiting", ran = paste.ran, waiting = paste.waiting).to_string();
+        items.push(new_item(ItemKey::Paste(paste.id), Content::Sentence(sentence)));
+    }
+    items
+}
+
+/// Returns the item of a command that waits, or is among `lines`; `None` if the key names anything else.
+pub(super) fn describe_again(page: &RunPage, key: ItemKey, lines: &[Listed]) -> Option<Item> {
+    match key {
+        ItemKey::Recorded(_) | ItemKey::Printed(_) => {
+            Some(of_line(page, lines.iter().find(|it| it.key == key)?))
+        }
+        ItemKey::Waiting(id) => Some(of_waiting(page.run, page.run.stage.queue.get(id)?)),
+        ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
+    }
+}
+
+fn new_item(key: ItemKey, content: Content) -> Item {
+    Item { key, content, moment: None, event: None, is_later: false, is_undone: false }
+}
+
+fn of_waiting(run: &Run, waiting: &Waiting) -> Item {
+    new_item(ItemKey::Waiting(waiting.id), Content::Command(Box::new(answers::of_waiting(run, waiting))))
+}
+
+fn of_line(page: &RunPage, line: &Listed) -> Item {
+    let (content, event) = match &line.source {
+        Source::Output(output) => (Content::Output((*output).clone()), None),
+        Source::Unrecorded(_) => (describe_command(page, line), None),
+        Source::Recorded(recorded) => {
+            (describe_command(page, line), answers::find_event(&page.run.player, recorded.last()))
+        }
+    };
+    let moment = event.map_or(SeekTarget::Moment(line.at), SeekTarget::Event);
+    Item {
+        moment: (!line.is_undone && matches!(content, Content::Command(_))).then_some(moment),
+        event,
+        is_later: line.is_later,
+        is_undone: line.is_undone,
+        ..new_item(line.key, content)
+    }
+}
+
+fn describe_command(page: &RunPage, command: &Listed) -> Content {
+    let mut answer = answers::of_command(page, command);
+    if command.author() == Author::Pressed && (!answer.has_failed || answer.server.is_some()) {
+        answer.press = command.statement().and_then(describe_press).map(|it| it.to_string());
+    }
+    // The sentence of a press already says that it was done.
+    if answer.press.is_some() && answer.server.is_none() && answer.detail.is_empty() {
+        answer.result.clear();
+    }
+    Content::Command(Box::new(answer))
+}
+
+/// Says what a press did; `None` for a request, which is shown like a typed one.
+fn describe_press(statement: &Statement) -> Option<Phrase> {
+    Some(match *statement {
+        Statement::Ask { .. } => return None,
+        Statement::Kill(id) if id != ServerId::LEADER => phrase!("console.you.kill", s = id),
+        Statement::Start(id) => phrase!("console.you.start", s = id),
+        Statement::Pause(id) if id != ServerId::LEADER => phrase!("console.you.pause", s = id),
+        Statement::Resume(id) => phrase!("console.you.resume", s = id),
+        Statement::Partition(_) => phrase!("console.you.split"),
+        Statement::Cut(_) => phrase!("console.you.cut"),
+        Statement::Heal(None) => phrase!("console.you.heal"),
+        Statement::Heal(Some(_)) => phrase!("console.you.heal.link"),
+        Statement::Add { server, .. } => phrase!("console.you.add", s = server),
+        Statement::Remove { server, .. } => phrase!("console.you.remove", s = server),
+        Statement::Transfer { to, .. } => phrase!("console.you.transfer", s = to),
+        Statement::Flap(..) | Statement::RollingRestart(Some(_)) | Statement::RandomFaults(Some(_)) => {
+            phrase!("console.you.schedule")
+        }
+        Statement::FlapOff(_) | Statement::RollingRestart(None) | Statement::RandomFaults(None) => {
+            phrase!("console.you.schedule.off")
+        }
+        Statement::Load { client, load: Some(_) } => phrase!("console.you.load", c = client),
+        Statement::Load { client, load: None } => phrase!("console.you.load.off", c = client),
+        Statement::Set(_) | Statement::Link(..) => phrase!("console.you.set"),
+        _ => phrase!("console.you.other"),
+    })
+}
+
+/// Counts the elections that were won up to the playhead.
+pub(super) fn count_elections(run: &Run) -> usize {
+    let last = last_event_id(&run.player);
+    let lanes = run.player.timeline().lanes.values();
+    lanes.map(|lane| lane.crowns.partition_point(|(event, _)| *event <= last)).sum()
+}
+
+/// Returns the items for what happened by itself after `from` and up to `to`, in the order of their events.
+fn describe_interval(run: &Run, from: Position, to: Position) -> Vec<Item> {
+    let elections = describe_elections(run.player.timeline(), from, to);
+    let mut items = Vec::from_iter(elections.into_iter().chain(describe_expiries(run, from, to)));
+    items.sort_by_key(
+        |item| if let Some(SeekTarget::Event(event)) = item.moment { Some(event) } else { None },
+    );
+    items
+}
+
+/// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
+fn describe_expiries(run: &Run, from: Position, to: Position) -> Option<Item> {
+    let later =
+        facts::recent_expiries(&run.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
+    let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
+    let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
+    let sentence = effects::describe_expiries(&expiries).to_string();
+    Some(Item { moment, ..new_item(ItemKey::Expiries(from.1), Content::Sentence(sentence)) })
+}
+
+/// Returns one item for all elections that were won after `from` and up to `to`; `None` if none was.
+fn describe_elections(timeline: &Timeline, from: Position, to: Position) -> Option<Item> {
+    let mut count = 0;
+    let mut latest = None;
+    for (id, lane) in &timeline.lanes {
+        let count_until = |end: Position| lane.crowns.partition_point(|&(event, at)| (at, event) <= end);
+        let won = lane.crowns.get(count_until(from)..count_until(to)).unwrap_or_default();
+        count += won.len();
+        latest = latest.max(won.last().map(|(event, _)| (*event, *id)));
+    }
+    let (event, leader) = latest?;
+    let spans = &timeline.lanes[&leader].spans;
+    let term = spans[..spans.partition_point(|span| span.event <= event)].last()?.term?;
+    let sentence = match count {
+        1 => phrase!("console.elected", s = leader, term = term),
+        _ => phrase!("console.elected.often", n = count, s = leader, term = term),
+    };
+    let item = new_item(ItemKey::Elections(from.1), Content::Sentence(sentence.to_string()));
+    Some(Item { moment: Some(SeekTarget::Event(event)), ..item })
+}

@@ -1,0 +1,78 @@
+//! The event list: filtering, paging and the user's notes.
+//!
+//! Each event is matched against the filter once, and only a few dozen rows around the playhead are rendered.
+
+pub mod filter;
+pub mod found;
+pub mod kind;
+pub mod state;
+
+use std::rc::Rc;
+
+use crate::features::commands;
+use crate::features::events::found::EventMatches;
+use crate::features::events::kind::note_of;
+use crate::features::events::state::{EventList, EventListAction, ScanStatus};
+use crate::features::why;
+use crate::features::why::state::ExplainAction;
+use crate::model::activity::Role;
+use crate::model::context::Context;
+use crate::model::layout::Tool;
+use crate::model::msg::Effect;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
+use crate::sim::statement::Statement;
+use crate::timeline::notes;
+
+/// Applies a user action to the event list.
+pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, browse: EventListAction) {
+    match browse {
+        EventListAction::Filter(filter) => {
+            run.event_list = Rc::new(EventList { filter, ..EventList::default() });
+            run.event_matches = EventMatches::default();
+        }
+        EventListAction::Earlier => run.event_matches.page(-1),
+        EventListAction::Later => run.event_matches.page(1),
+        EventListAction::Choose(event) => {
+            why::update(run, role, cx, ExplainAction::Go(event));
+            // The list stays open. The headline describes the event, and its *Why?* explains it.
+            run.guide.shows_events = true;
+        }
+        EventListAction::Note(text) => pause_and_add(run, role, cx, text.trim()),
+        EventListAction::Forget(event) => notes::delete(run, role, cx, event),
+        EventListAction::Write => {
+            run.pause_to_look();
+            cx.screen.open_tool(Tool::Events);
+            cx.effects.push(Effect::FocusNote);
+        }
+    }
+}
+
+/// Pauses and adds a note at the playhead, in place of one that is exactly there. An empty note is a bookmark.
+fn pause_and_add(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
+    run.pause_to_look();
+    let here = run.player.events().last().filter(|event| event.at == run.now && note_of(event).is_some());
+    if let Some(event) = here.map(|event| event.id) {
+        if text.is_empty() {
+            return;
+        }
+        notes::delete(run, role, cx, event);
+    }
+    commands::press(run, role, cx, [Statement::Note(text.into())]);
+}
+
+/// Updates the event list for the current time, if its panel is open.
+pub fn sync(run: &mut Run, cx: &mut Context) {
+    if cx.screen.tool() != Some(Tool::Events) {
+        return;
+    }
+    let is_paused = !run.playback.is_advancing() && run.seek_goal().is_none() && !run.viewport.is_scrubbing();
+    if let Some(listing) = run.event_matches.sync(&run.player, &run.event_list.filter, is_paused) {
+        run.event_list = Rc::new(listing);
+    }
+}
+
+/// Returns whether the list is still scanning the run and needs more animation frames.
+pub(crate) fn is_scanning(page: &RunPage) -> bool {
+    page.screen.tool() == Some(Tool::Events) && page.run.event_list.farther == ScanStatus::Looks
+}

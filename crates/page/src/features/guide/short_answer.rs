@@ -1,0 +1,74 @@
+//! Puts together the short answer to *Why?*, so that it says nothing twice.
+
+use crate::features::commands::queue;
+use crate::features::guide::advise;
+use crate::features::guide::alarm::Alarm;
+use crate::model::action::OpenAction;
+use crate::model::page::RunPage;
+use crate::story::advice::Proposals;
+use crate::story::card::SAFETY_TIPS;
+use crate::story::{self, Diagnosis, Reason, harm};
+use crate::words::language::phrase;
+
+/// The parts of the answer.
+#[derive(Debug, Default)]
+pub struct ShortAnswer {
+    /// The sentences about the user's last action, its title first; empty if there was none.
+    pub action: Vec<String>,
+    /// The cluster's problem, or else a word about its situation; `None` if the action's sentences explain all there is.
+    pub diagnosis: Option<Diagnosis>,
+    /// What the line under the headline has explained before, the latest first.
+    pub earlier: Vec<String>,
+}
+
+impl ShortAnswer {
+    /// `explanations` are those of the line under the headline, oldest first.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn of(page: &RunPage, explanations: &[String]) -> ShortAnswer {
+        let (cluster, events) = (&page.run.frame.cluster, page.run.player.events());
+        let all = harm::add_latest_repeat(cluster, &page.run.frame.violations);
+        let alarm = Alarm::of(page);
+        let violations = match alarm {
+            Alarm::Since(since) => &all[all.partition_point(|it| it.at < since)..],
+            Alarm::None | Alarm::Shrunk => &[],
+        };
+        let card = advise(page).and_then(|(_, card)| card).filter(|_| violations.is_empty());
+        let situation = || card.is_none().then(|| story::reason(cluster, violations, events).into());
+        let diagnosis = story::diagnose(cluster, violations, events).or_else(situation);
+        let reason = diagnosis.as_ref().map(|it| &it.reason);
+        let mut said: String =
+            reason.iter().flat_map(|it| [&*it.cause, &it.consequence, &it.advice]).collect();
+        let mut is_new = |text: &String| {
+            let is_new = !said.contains(text);
+            said += text;
+            is_new
+        };
+        let mut action = Vec::new();
+        if let Some(card) = card {
+            action.push(phrase!("idea.title", title = card.title).to_string());
+            // A problem's explanation gives the same reason more exactly.
+            let is_refuted = alarm == Alarm::Shrunk && SAFETY_TIPS.contains(&card.text.name);
+            action.extend((reason.is_none() && !is_refuted).then(|| card.text.to_string()));
+            action.push(card.status.to_string());
+        }
+        action.retain(&mut is_new);
+        let earlier = explanations.iter().rev().filter(|text| is_new(text)).cloned().collect();
+        ShortAnswer { action, diagnosis, earlier }
+    }
+}
+
+/// Returns the repairs for a diagnosis that the open activity allows.
+pub fn propose_repairs(page: &RunPage, diagnosis: &Diagnosis) -> Proposals {
+    let policy = page.policy();
+    Proposals::of(&page.run.frame.cluster, diagnosis, &|statements| policy.allows_all(statements))
+        .with_leaving(&page.run.stage.queue.leaving)
+        .with_waiting_change(page.run.stage.queue.statements().any(queue::is_change))
+}
+
+/// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.
+pub fn offers_new_run(page: &RunPage, reason: &Reason) -> bool {
+    reason.needs_new_run(&page.run.frame.violations)
+        && Alarm::of(page) != Alarm::Shrunk
+        && page.policy().takes_turns()
+        && page.policy().allows(&OpenAction::OpeningScreen.into())
+}

@@ -1,0 +1,268 @@
+//! The loaded lists of the course, the learner's progress, and the result codes that a teacher has pasted.
+
+use crate::decide::{Bank, Topic};
+use crate::features::be_a_server::state::PracticeAction;
+use crate::features::lessons::data::{self, Definitions, Index};
+use crate::features::lessons::link::Link;
+use crate::features::lessons::place::SolutionState;
+use crate::features::lessons::progress::{Practice, Progress, StepOutcome};
+use crate::features::lessons::state::{LessonState, LoadState};
+use crate::features::lessons::student::{OtherStudent, Student, StudentId, find_name};
+use crate::lesson::data::{Lesson, Part, Sheet};
+use crate::lesson::marks::{Choices, Judgement, Marks, Roster};
+use crate::lesson::pasted::{Class, Source};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The fragment of the table of result codes.
+pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
+
+/// What the page knows about the course, whichever activity is open.
+#[derive(Clone, Debug, Default)]
+pub struct Course {
+    pub index: LoadState<Index>,
+    pub glossary: LoadState<Definitions>,
+    pub misconceptions: LoadState<Definitions>,
+    pub progress: Progress,
+    /// `None` until a homework's page has been shown.
+    pub student: Option<Rc<Student>>,
+    /// The student whose progress and identities these are.
+    pub student_id: StudentId,
+    pub other_students: Vec<OtherStudent>,
+    /// The saved run of each attempt that was left in this tab.
+    pub attempts: BTreeMap<AttemptKey, Rc<str>>,
+    pub review_state: ReviewState,
+    /// Every edition of every challenge, to judge result codes by.
+    pub editions: LoadState<Vec<Sheet>>,
+    /// The table of result codes, or `None` if it is closed.
+    pub results: Option<Rc<Results>>,
+    /// The table that was closed, which opens again as it was.
+    pub closed_results: Option<Rc<Results>>,
+    /// Whether this site has its owner's lessons in place of the course.
+    pub is_own_course: bool,
+    /// The progress in the course, while other lessons are open. Their names may be the same as ours.
+    pub course_progress: Option<Progress>,
+    /// The cases of *Be a server*.
+    pub bank: LoadState<Bank>,
+}
+
+/// The student who made an attempt, whether its task is from a lesson that isn't ours, and the task's address.
+pub type AttemptKey = (StudentId, bool, String);
+
+/// Something that counts towards the learner's progress.
+#[derive(Clone, Debug)]
+pub enum Achievement {
+    Step {
+        lesson: String,
+        step: String,
+        outcome: StepOutcome,
+    },
+    /// The outcome of a question that was asked again.
+    Review {
+        lesson: String,
+        step: String,
+        outcome: StepOutcome,
+    },
+    /// The step at which the course continues.
+    LeftAt {
+        lesson: String,
+        step: String,
+    },
+    Challenge {
+        id: String,
+        actions: usize,
+        code: String,
+    },
+    Puzzle {
+        number: u32,
+        is_right: bool,
+    },
+    /// The yes or no of a case of *Be a server*.
+    Case {
+        topic: Topic,
+        answer: bool,
+        is_right: bool,
+    },
+    /// A wrong value in such a case.
+    WrongValue(Topic),
+}
+
+/// What a returning learner is offered.
+#[derive(Clone, Debug, Default)]
+pub struct ReviewState {
+    /// Whether there was progress when the page opened.
+    pub is_returning: bool,
+    /// The local date, in days since 1970. `None` until the browser has reported it.
+    pub today: Option<u32>,
+    /// Lesson and step of the missed questions to choose from. The lesson of the last one is being loaded.
+    pub candidates: Vec<(String, String)>,
+    pub review: Option<Review>,
+    /// Whether today's challenge opens as soon as the date and the index are known.
+    pub wants_daily: bool,
+    /// The day and the id of the latest daily challenge, as they are stored: `20819 elect-s3`. `None` before the first.
+    pub daily: Option<String>,
+    pub is_daily_unsaved: bool,
+    /// The lessons in which questions were missed, by their ids. They are loaded for the list of those questions.
+    pub lessons: BTreeMap<String, LoadState<Lesson>>,
+}
+
+/// A question that was missed in an earlier visit.
+#[derive(Clone, Debug)]
+pub struct Review {
+    /// Its lesson, with the servers renamed if possible.
+    pub lesson: Rc<Lesson>,
+    pub step: usize,
+}
+
+impl Review {
+    pub fn ask_again(&self) -> PracticeAction {
+        PracticeAction::AskAgain(self.lesson.id.clone(), self.lesson.steps[self.step].id.clone())
+    }
+}
+
+/// What a teacher has pasted or dropped, and its verdicts. The large parts are shared, because each batch of verdicts copies it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Results {
+    pub text: Rc<str>,
+    pub files: Vec<Rc<Source>>,
+    /// Why some of the files that were added last couldn't be read.
+    pub unread_files: Vec<String>,
+    /// The homework's link or its challenges, as they were typed.
+    pub homework: String,
+    pub choices: Choices,
+    /// What `text` and `files` hold. Empty if they are refused.
+    pub class: Rc<Class>,
+    /// Why they are refused.
+    pub refusal: Option<String>,
+    pub roster: Rc<Roster>,
+    /// The judgements so far, in the order of the class's submissions.
+    pub judgements: Vec<Rc<Judgement>>,
+    /// The marks, or what is wrong with `homework`. `None` until all codes are judged and the students are known.
+    pub marks: Option<Result<Marks, String>>,
+    /// The position of the submission whose solution was opened last.
+    pub opened: Option<usize>,
+    /// Whether the tab has no room for it, so that a reload would lose it.
+    pub is_too_large: bool,
+}
+
+impl Results {
+    pub fn is_busy(&self) -> bool {
+        self.judgements.len() < self.class.submissions.len()
+    }
+}
+
+impl Course {
+    /// Creates the state from the saved progress.
+    pub fn new(progress: &str) -> Course {
+        let mut course = Course::default();
+        // Unreadable progress counts as none.
+        let _ = course.progress.take(progress);
+        course.review_state.is_returning = !course.progress.is_empty();
+        course.review_state.candidates = course.progress.missed().cloned().collect();
+        course
+    }
+
+    /// Returns the results of practice. They are kept with the course's progress, also while other lessons are open.
+    pub fn practice(&self) -> &Practice {
+        &self.course_progress.as_ref().unwrap_or(&self.progress).practice
+    }
+
+    pub(crate) fn practice_mut(&mut self) -> &mut Practice {
+        &mut self.course_progress.as_mut().unwrap_or(&mut self.progress).practice
+    }
+
+    /// Returns the missed questions of the lessons that have loaded, in the order of the course.
+    pub fn list_missed(&self) -> Vec<Review> {
+        let mut missed = Vec::new();
+        for (lesson, step) in self.progress.missed() {
+            let Some(LoadState::Here(lesson)) = self.review_state.lessons.get(lesson) else { continue };
+            let step = lesson.steps.iter().position(|it| it.id == *step && matches!(it.part, Part::Ask(_)));
+            missed.extend(step.map(|step| Review { lesson: lesson.clone(), step }));
+        }
+        missed.sort_by(|a, b| (&a.lesson.id, a.step).cmp(&(&b.lesson.id, b.step)));
+        missed
+    }
+
+    /// Returns the key of an attempt at the open task. A challenge has the same key alone and in its lesson.
+    pub(crate) fn attempt_key(&self, open: &LessonState) -> AttemptKey {
+        let challenge = open.sheet.as_ref().map(|sheet| Link::challenge(&sheet.challenge.id));
+        (self.student_id, self.course_progress.is_some(), challenge.as_ref().unwrap_or(&open.link).fragment())
+    }
+
+    pub(crate) fn find_attempt(&self, open: &LessonState) -> Option<&Rc<str>> {
+        self.attempts.get(&self.attempt_key(open))
+    }
+
+    /// Returns whether the open task has a kept attempt, and shows its solution or its beginning instead.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn offers_attempt(&self, open: &LessonState) -> bool {
+        let shows_other = open.at.solution == SolutionState::Played || open.at.actions == 0;
+        open.is_staged() && shows_other && self.find_attempt(open).is_some()
+    }
+
+    /// Returns whether the student has a name or any progress, which the next student shouldn't inherit.
+    pub fn has_work(&self) -> bool {
+        let has_name = self.student.as_ref().is_some_and(|student| find_name(&student.identities).is_some());
+        has_name || !self.course_progress.as_ref().unwrap_or(&self.progress).is_empty()
+    }
+
+    /// Closes the table of result codes, and keeps what was pasted.
+    pub(crate) fn close_results(&mut self) {
+        self.closed_results = self.results.take().or(self.closed_results.take());
+    }
+
+    /// Returns the table of result codes, whether it is open or closed.
+    pub fn find_results(&self) -> Option<&Results> {
+        self.results.as_deref().or(self.closed_results.as_deref())
+    }
+
+    /// Returns today's challenge, once the date and the index are known.
+    pub fn daily_challenge(&self) -> Option<&data::IndexEntry> {
+        let LoadState::Here(index) = &self.index else { return None };
+        let today = self.review_state.today?;
+        let chosen = self.review_state.daily.as_ref().and_then(|it| it.strip_prefix(&format!("{today} ")));
+        let chosen = index.challenges.iter().find(|listed| Some(listed.id.as_str()) == chosen);
+        chosen.or_else(|| index.fitting_challenge(today, &self.progress))
+    }
+
+    /// Returns the missed question after the open one.
+    pub(crate) fn find_next_missed(&self, open: &LessonState) -> Option<Review> {
+        let open = (&open.lesson.as_ref()?.id, open.at.step);
+        self.list_missed().into_iter().find(|it| (&it.lesson.id, it.step) > open)
+    }
+
+    /// Returns the challenge to try after the open one, in the order of the lessons: the next that isn't solved, or
+    /// else simply the next.
+    pub fn next_challenge(&self, open: &LessonState) -> Option<&data::IndexEntry> {
+        let (LoadState::Here(index), Some(sheet)) = (&self.index, &open.sheet) else { return None };
+        let mut all: Vec<&data::IndexEntry> = index.challenges.iter().collect();
+        all.sort_by_key(|listed| index.lessons.iter().position(|it| Some(&it.id) == listed.lesson.as_ref()));
+        let position = all.iter().position(|listed| listed.id == sheet.challenge.id)?;
+        let others = || all[position + 1..].iter().chain(&all[..position]).copied();
+        others().find(|listed| self.progress.solution(&listed.id).is_none()).or_else(|| others().next())
+    }
+
+    pub fn record(&mut self, achievement: Achievement) {
+        match achievement {
+            Achievement::Step { lesson, step, outcome } => self.progress.note(&lesson, &step, outcome),
+            Achievement::Review { lesson, step, outcome } => {
+                self.progress.note(&lesson, &step, outcome);
+                // Only the first answer of a review counts.
+                if self.review_state.review.take().is_some() && outcome == StepOutcome::Right {
+                    self.progress.mark_reviewed(&lesson, &step);
+                }
+            }
+            Achievement::LeftAt { lesson, step } => self.progress.leave_at(&lesson, &step),
+            Achievement::Challenge { id, actions, code } => self.progress.solve(&id, actions, code),
+            Achievement::Puzzle { number, is_right } => {
+                _ = self.practice_mut().puzzles.entry(number).or_insert(is_right)
+            }
+            Achievement::Case { topic, answer, is_right } => {
+                self.practice_mut().mastery.0.entry(topic).or_default().add(answer, is_right)
+            }
+            Achievement::WrongValue(topic) => {
+                self.practice_mut().mastery.0.entry(topic).or_default().add_wrong_value()
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! Makes the picture, the marks and the caption show the point of the open step, and not what happened before it.
+
+use std::rc::Rc;
+
+use crate::check::Violation;
+use crate::features::inside;
+use crate::features::lessons::state::LessonState;
+use crate::features::lessons::subject::{claim_of, is_about_logs, list_lines};
+use crate::lesson::view::View;
+use crate::model::context::Context;
+use crate::model::layout::Tool;
+use crate::model::run::Run;
+use crate::model::screen::Screen;
+use crate::script::line::Claim;
+use crate::sim::event::{Event, EventDetail, Trigger};
+use crate::timeline::caption::most_important;
+use crate::words::{self, Weight};
+
+/// Returns the number of events before the step's segment.
+fn count_earlier_events(run: &Run) -> usize {
+    let Some((time, count)) = run.segment.as_ref().map(|segment| segment.begin) else { return 0 };
+    let events = run.player.events();
+    events.len().min(events.partition_point(|event| event.at < time) + count as usize)
+}
+
+/// Removes the marks of messages that were lost before the step began. While the clock is off, they never expire.
+pub(super) fn hide_earlier_losses(run: &mut Run) {
+    let Some(oldest) = run.lost.iter().map(|mark| mark.at).min() else { return };
+    let earlier = &run.player.events()[..count_earlier_events(run)];
+    for detail in earlier.iter().rev().take_while(|event| event.at >= oldest).flat_map(|event| &event.news) {
+        if let EventDetail::Lost(packet, _) = detail
+            && let Some(position) = run.lost.iter().position(|mark| mark.packet.id == packet.id)
+        {
+            Rc::make_mut(&mut run.lost).remove(position);
+        }
+    }
+}
+
+/// Shows the caption of what decided the step, even if an earlier event of the step was more important.
+pub(super) fn caption_stop(run: &mut Run, lesson: &LessonState) {
+    if let Some(violation) = find_violation(run, lesson).cloned() {
+        run.caption.show_violation(&violation, run.player.events(), &run.frame);
+    } else if let Some(event) = find_deciding_event(run).map(|event| event.id) {
+        run.caption.show_event(event, run.player.events(), &run.frame);
+    }
+}
+
+/// Returns an invariant that the step has broken, preferably one that the step's scripts or conditions name.
+fn find_violation<'a>(run: &'a Run, lesson: &LessonState) -> Option<&'a Violation> {
+    let first = run.player.events().get(count_earlier_events(run))?.id;
+    let lines = list_lines(lesson);
+    let is_named = |violation: &&Violation| {
+        lines.iter().filter_map(claim_of).any(|it| *it == Claim::Violated(violation.invariant))
+    };
+    let mut new = run.frame.violations.iter().filter(|violation| violation.event >= first);
+    new.clone().find(is_named).or(new.next())
+}
+
+/// Returns the event for which a `run until` has waited, or, while the clock is off, the most important event of the
+/// last statement. `None` if the script ends with a plain wait.
+fn find_deciding_event(run: &Run) -> Option<&Event> {
+    let events = run.player.events();
+    let latest = events.last().filter(|latest| latest.at == run.player.now())?;
+    if run.frame.cluster.settings.timers {
+        return Some(latest).filter(|latest| words::weight(latest) != Weight::Dull);
+    }
+    let statement = events.iter().rposition(|event| matches!(event.trigger, Trigger::Act(_)))?;
+    most_important(&events[statement..])
+}
+
+/// Returns whether the close-up is open because the step has chosen it.
+pub(super) fn shows_close_up(screen: &Screen) -> bool {
+    matches!(screen.lesson_view, Some(View::Inside(_))) && screen.tool() == Some(Tool::Inside)
+}
+
+/// Turns an open close-up back to the server that the step has chosen.
+pub(super) fn restore_close_up(run: &mut Run, cx: &mut Context) {
+    if let Some(View::Inside(server)) = cx.screen.lesson_view
+        && shows_close_up(cx.screen)
+    {
+        inside::open(run, cx.screen, server);
+    }
+}
+
+/// Chooses between the ring and the logs, of which a phone has room for only one beside a tool.
+pub(super) fn choose_picture(screen: &mut Screen, lesson: &LessonState) {
+    screen.prefers_logs = lesson.step().is_some_and(is_about_logs);
+}

@@ -1,0 +1,57 @@
+//! Watches a real cluster, at the address `#live`.
+//!
+//! The cluster sends a recording while it grows, and the ordinary player plays it, so every view works as in a simulated
+//! run. While the playhead tracks its end, statements go to the cluster. Anywhere else they open a simulated branch.
+//!
+//! The functions that other modules call are never inlined, so that a first visit needn't load them.
+
+pub mod banner;
+pub mod highlight;
+pub mod orders;
+pub mod state;
+pub mod tracking;
+
+use crate::features::real_servers::state::{Connection, Live};
+use crate::model::page::RunPage;
+use crate::recording::Feed;
+use crate::story::{Step, Suggestion};
+use crate::words::language::phrase;
+
+pub const FRAGMENT: &str = "#live";
+
+/// Replaces a suggestion that would leave the real servers for a simulation.
+pub(crate) fn adapt_suggestion(page: &RunPage, usual: Suggestion) -> Suggestion {
+    let text = match usual.step {
+        _ if page.services.live.is_none() || !page.run.frame.cluster.is_replay() => return usual,
+        _ if !page.run.is_live() => phrase!("live.press_back").text(),
+        Step::Watch(_) | Step::Learn => phrase!("live.press_server").text(),
+        Step::Act(_) | Step::Wait => return usual,
+    };
+    Suggestion { step: Step::Wait, text: text.into() }
+}
+
+impl Live {
+    pub fn begin(&mut self, text: &str) {
+        match Feed::new(text) {
+            Ok(feed) => {
+                (self.feed, self.connection, self.silence) = (Some(feed), Connection::Open, 0.0);
+                self.load();
+            }
+            Err(why) => {
+                (self.feed, self.loading, self.connection) = (None, None, Connection::Unreadable(why))
+            }
+        }
+    }
+
+    /// Takes the recording's next lines. Returns whether they end a wait.
+    #[inline(never)]
+    pub fn receive(&mut self, text: &str) -> bool {
+        self.feed.iter_mut().for_each(|feed| feed.push(text));
+        self.silence = 0.0;
+        let has_waited = matches!(self.connection, Connection::Waiting(_));
+        if has_waited {
+            self.connection = Connection::Open;
+        }
+        has_waited
+    }
+}

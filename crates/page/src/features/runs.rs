@@ -1,0 +1,18 @@
+//! Tells the kinds of files apart that can be opened as a run.
+
+pub mod autosave;
+pub mod file_kind;
+pub mod pending;
+pub mod plan;
+pub mod saved_run;
+pub mod state;
+pub mod storage;
+
+/// How a new cluster begins to play.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NewPace {
+    /// It plays at the usual speed, as on a first visit.
+    Usual,
+    /// It keeps the speed of the visitor's own run, and a pause that they have chosen there.
+    AsBefore,
+}

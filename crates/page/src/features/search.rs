@@ -1,0 +1,94 @@
+//! The command palette, which finds any action by a few letters.
+
+pub mod action;
+pub mod files;
+pub mod fuzzy;
+mod glossary;
+pub mod items;
+pub mod links;
+mod schedule;
+pub mod starting_points;
+pub mod state;
+
+use std::rc::Rc;
+
+pub use crate::features::search::state::Item;
+
+use crate::base::direction::Direction;
+use crate::features::search::action::PaletteAction;
+use crate::features::search::state::Palette;
+use crate::model::action::{Action, PageAction, ToolAction};
+use crate::model::msg::Effect;
+use crate::model::page::Page;
+use crate::model::screen::{Dialog, Screen};
+use crate::timeline::places;
+
+const MAX_RESULTS: usize = 60;
+
+impl Palette {
+    /// Creates a palette with the actions available in `model`.
+    pub fn of(page: &Page) -> Palette {
+        let mut palette = Palette { all: items::all(page), ..Palette::default() };
+        palette.set_query(String::new());
+        palette
+    }
+
+    pub(crate) fn set_query(&mut self, query: String) {
+        let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
+        if fitting.is_empty() && places::items(&query).is_empty() {
+            fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
+            // A query that matches only in part is probably a question, so list the glossary's entries first.
+            fitting.sort_by_key(|item| !matches!(item.does, Action::Page(PageAction::Define(_))));
+        }
+        let places = places::items(&query).into_iter();
+        self.shown = places.chain(fitting.into_iter().cloned()).take(MAX_RESULTS).collect();
+        self.chosen = 0;
+        self.query = query;
+    }
+
+    fn choose(&mut self, direction: Direction) {
+        let count = self.shown.len().max(1);
+        self.chosen = match direction {
+            Direction::Onward => (self.chosen + 1) % count,
+            Direction::Back => (self.chosen + count - 1) % count,
+        };
+    }
+}
+
+/// Returns the name of the best match for `typed`, ignoring hints.
+pub(crate) fn best_match(page: &Page, typed: &str) -> Option<String> {
+    let all = items::all(page);
+    let found = fuzzy::matching(typed, &all, |item| (&item.name, ""));
+    found.first().map(|item| item.name.clone())
+}
+
+/// The chosen action, which runs after the palette closes.
+pub struct ChosenAction {
+    pub msg: Action,
+    /// Where to move the focus, or `None` to restore it.
+    pub focus: Option<Effect>,
+}
+
+/// Applies input to the palette. Returns the chosen action, if there is one.
+pub(crate) fn apply_input(screen: &mut Screen, change: PaletteAction) -> Option<ChosenAction> {
+    let palette = &mut screen.palette;
+    match change {
+        PaletteAction::Query(query) => Rc::make_mut(palette).set_query(query),
+        PaletteAction::Choose(direction) => Rc::make_mut(palette).choose(direction),
+        PaletteAction::Take(index) => {
+            let index = index.unwrap_or(palette.chosen);
+            let item = palette.shown.get(index).cloned()?;
+            if !matches!(item.does, Action::Palette(_)) {
+                screen.dialog = None;
+            }
+            // Move the focus into a panel that was opened from the keyboard.
+            let focus = match item.does {
+                Action::Tool(ToolAction::OpenSection(_))
+                | Action::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => Some(Effect::FocusRail),
+                _ => None,
+            };
+            return Some(ChosenAction { msg: item.does, focus });
+        }
+    }
+    None
+}

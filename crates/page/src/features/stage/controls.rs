@@ -1,0 +1,210 @@
+//! Turns a [`Command`] into lines for `commands::execute`, and updates the field and the screen around it.
+
+use std::rc::Rc;
+
+use crate::features::commands::console::command::{self, Entrance, Failure};
+use crate::features::commands::console::line::LineContent;
+use crate::features::commands::console::pasting;
+use crate::features::commands::skip;
+use crate::features::commands::{self, EnteredLine, Manner};
+use crate::features::guide;
+use crate::features::screen;
+use crate::features::stage::actions;
+use crate::features::stage::next_server;
+use crate::features::stage::state::{Mistake, SkipTarget, Stage};
+use crate::model::action::{Action, Command, UserAction};
+use crate::model::activity::Role;
+use crate::model::context::{Context, Request};
+use crate::model::layout::{Section, Tool};
+use crate::model::msg::Effect;
+use crate::model::page::Page;
+use crate::model::panes::Pane;
+use crate::model::run::Run;
+use crate::model::screen::Dialog;
+use crate::recording::Author;
+use crate::script::{self, Line};
+use crate::sim::statement::Statement;
+use crate::story::{self, Action as Button, Scene};
+use crate::timeline::playback::REAL_TIME;
+
+/// The beginning of the command that stores the visitor's name.
+pub(crate) const NAME_COMMAND: &str = "SET name ";
+
+pub(crate) fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, command: Command) {
+    match command {
+        Command::Pressed(statement) => commands::press(run, role, cx, [statement]),
+        Command::Shortcut(action) => run_shortcut(run, role, cx, action),
+        Command::Remedy(statements) => guide::apply_remedy(run, role, cx, statements),
+        Command::InRealTime(statements) => run_in_real_time(run, role, cx, statements),
+        Command::Button(button) => press_button(run, role, cx, button),
+        Command::AddServer => {
+            if let Some(server) = next_server(run) {
+                run_pressed_line(run, role, cx, &format!("add {server}"));
+            }
+        }
+        Command::Offered(lines) => run_offer(run, role, cx, &lines),
+        Command::Typed(text) => run_typed(run, role, cx, &text),
+        Command::Submit
+            if cx.screen.field.input.trim().is_empty() && skip::is_offered(&cx.page(run, role)) =>
+        {
+            skip::start(run, role, cx, SkipTarget::Answers)
+        }
+        Command::Submit => submit(run, role, cx),
+        Command::RunRest => {
+            pasting::run_rest(run, role, cx, choose_entrance(&cx.page(run, role), Author::Typed))
+        }
+        Command::Scripted(line) => run_scripted(run, role, cx, &line, Author::Pressed),
+        Command::InConsole(line) => {
+            run_scripted(run, role, cx, &line, Author::Typed);
+            screen::go_to_console(role, cx);
+        }
+    }
+}
+
+/// Goes on with the lines that have waited for a seek, once that has ended.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn resume_postponed(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let entrance = choose_entrance(&cx.page(run, role), Author::Typed);
+    pasting::resume(run, role, cx, entrance);
+}
+
+/// Closes the help and clears the command field's mistake, if `action` dismisses them.
+pub(crate) fn before_action(stage: &mut Stage, action: &Action) {
+    use Command::{Button, InConsole, Offered, Submit, Typed};
+    if matches!(action, Action::Command(InConsole(_) | Typed(_) | Submit | Offered(_))) {
+        stage.submissions += 1;
+    }
+    if matches!(action, Action::Command(InConsole(_)) | Action::Escape) {
+        stage.mistake = None;
+        stage.help = None;
+    }
+    if matches!(action, Action::Edit(_) | Action::Command(Button(_))) {
+        stage.mistake = None;
+    }
+}
+
+/// Returns how a line of this author is run. With exact lines, the open tool *Commands* works as a terminal.
+fn choose_entrance(page: &Page, author: Author) -> Entrance {
+    let is_exact = page.visitor.runs_lines_exactly || page.lesson().is_some();
+    Entrance {
+        author,
+        manner: if is_exact { Manner::Exact } else { Manner::Managed },
+        is_terminal: author == Author::Typed
+            && page.visitor.runs_lines_exactly
+            && page.screen.tool() == Some(Tool::Commands),
+    }
+}
+
+/// Runs the statements that a shortcut stands for, or says why there are none.
+fn run_shortcut(run: &mut Run, role: &mut Role, cx: &mut Context, action: UserAction) {
+    cx.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
+    match actions::statements(&cx.page(run, role), action) {
+        Ok(statements) => commands::press(run, role, cx, statements),
+        Err(why) => {
+            run.print(LineContent::Remark(why.into()));
+            run.caption.refuse(run.now, why);
+        }
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
+    let fault = statements.last().cloned();
+    let branches = run.branches.all.len();
+    commands::press(run, role, cx, statements);
+    if let Some(fault) = fault.filter(|_| run.branches.all.len() > branches) {
+        crate::timeline::branches::name_after_fault(run, &fault);
+    }
+    // The chart shows what a fault costs the clients. With a rule off, the harm shows in the logs instead.
+    if !run.frame.cluster.rules.are_modified() {
+        cx.screen.open.set(Pane::Chart, true);
+    }
+    // On a small screen, the tool would cover the picture.
+    if cx.surface.is_small {
+        cx.screen.close_if_open(Tool::Settings);
+    }
+    run.playback.choose_speed(REAL_TIME);
+    run.playback.play();
+}
+
+/// Runs the action of one of the three buttons, and resumes playback.
+fn press_button(run: &mut Run, role: &mut Role, cx: &mut Context, action: Button) {
+    run.guide.pressed_at = Some(run.now);
+    run.stage.target.take_if(|_| action == Button::Split);
+    // The leader may change while a write waits. In a split, the button has chosen a side.
+    let keeps_server = !cx.page(run, role).policy().takes_turns() || Scene::of(&run.frame.cluster).is_split();
+    for mut statement in
+        guide::adapt_offer(&cx.page(run, role), story::offer(&run.frame.cluster, action)).statements
+    {
+        if let Statement::Ask { operation, .. } = &mut statement {
+            operation.at.take_if(|_| !keeps_server);
+        }
+        // The caption and *Commands* show a refusal.
+        _ = commands::execute(run, role, cx, EnteredLine::of(statement, Author::Pressed), Manner::Managed);
+    }
+    screen::watch_command(run, cx.screen);
+}
+
+/// Runs the lines of a button. Only one that corrects the field's text takes that text away.
+fn run_offer(run: &mut Run, role: &mut Role, cx: &mut Context, lines: &str) {
+    let is_correction =
+        |mistake: &mut Mistake| [&mistake.offer, &mistake.alternative].contains(&&Some(lines.into()));
+    if run.stage.mistake.take_if(is_correction).is_some() {
+        Rc::make_mut(&mut cx.screen.field).take_input();
+    }
+    screen::close_menu(cx.screen, &mut run.selection);
+    for line in lines.lines() {
+        // A wall needs the ring's full size, and the next press is usually *Write*.
+        if matches!(script::parse_line(line), Ok(Some(Line::Act(Statement::Partition(_))))) {
+            cx.screen.close_if_open(Tool::Settings);
+        }
+        run_pressed_line(run, role, cx, line);
+    }
+}
+
+fn run_pressed_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str) {
+    run.stage.help = None;
+    let entrance = choose_entrance(&cx.page(run, role), Author::Pressed);
+    if let Err(Failure::Mistake(mistake)) = command::run_line(run, role, cx, line, line, entrance) {
+        run.stage.mistake = Some(*mistake);
+    }
+}
+
+fn run_scripted(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str, author: Author) {
+    let entrance = Entrance { is_terminal: true, ..choose_entrance(&cx.page(run, role), author) };
+    // The caption and *Commands* show a failure.
+    _ = command::run_line(run, role, cx, line, line, entrance);
+}
+
+fn run_typed(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
+    // A phone's transcript covers the ring.
+    if !text.is_empty() && cx.screen.section() == Some(Section::Transcript) {
+        cx.screen.open_tool(Tool::Commands);
+    }
+    pasting::run(run, role, cx, text, choose_entrance(&cx.page(run, role), Author::Typed));
+    cx.effects.push(Effect::SaveInputHistory);
+}
+
+/// Runs the text in the field. A mistake stays there, so that it can be corrected. A single line is then selected, because the
+/// next command would otherwise be appended to it.
+fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let text = Rc::make_mut(&mut cx.screen.field).take_input();
+    // Several lines join the history one by one, as they run.
+    if !text.contains('\n') {
+        cx.request(Request::Remember(text.clone()));
+    }
+    run_typed(run, role, cx, &text);
+    let is_name = std::mem::take(&mut run.stage.asks_name) && text.starts_with(NAME_COMMAND);
+    let mistake = run.stage.mistake.clone().filter(|_| is_name);
+    if let Some(quoted) = mistake.and_then(|it| it.alternative.or(it.offer)) {
+        run_typed(run, role, cx, &quoted);
+    }
+    cx.effects.push(Effect::FillLine);
+    let is_refused_line = run.stage.mistake.is_some() && !cx.screen.field.input.contains('\n');
+    cx.effects.extend(is_refused_line.then_some(Effect::SelectLine));
+    // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
+    // command does.
+    let covers_ring = cx.surface.is_small && cx.screen.tool() != Some(Tool::Commands);
+    let releases_field = (cx.surface.is_presenting || covers_ring) && cx.screen.field.input.is_empty();
+    cx.effects.extend(releases_field.then_some(Effect::LeaveLine));
+}

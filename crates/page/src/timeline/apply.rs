@@ -1,0 +1,180 @@
+//! Applies a statement to the simulated run, and returns what it changed.
+
+use crate::features::commands::console::line::{Position, Unrecorded};
+use crate::features::commands::console::spelling;
+use crate::features::story::notes::{are_told, find_story_to_keep, is_item_without_captions};
+use crate::model::activity::Role;
+use crate::model::context::Context;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
+use crate::recording::CommandLine;
+use crate::recording::Turn;
+use crate::sim::event::EventId;
+use crate::sim::real::RealEvent;
+use crate::sim::statement::Statement;
+use crate::timeline::branches::state::{StepScope, UndoStep};
+use crate::timeline::last_statement::last_event_id;
+use crate::timeline::{branches, notes};
+
+/// What a statement changed in the run.
+pub struct RunChange {
+    /// The last event before the statement.
+    pub before: EventId,
+    /// The branch that was left, or `None` if the statement continues the open one.
+    pub fork: Option<Fork>,
+}
+
+/// A branch that a statement left for a new one.
+pub struct Fork {
+    pub name: String,
+    /// Whether it showed what real servers did.
+    pub was_real: bool,
+}
+
+/// Applies a statement at the playhead. In the past or in a real run this creates a branch, unless it is a note.
+///
+/// Only the player has the new events afterwards. The caller must sync the model with it.
+///
+/// # Errors
+///
+/// Why the statement was refused.
+pub(crate) fn simulate(
+    run: &mut Run,
+    role: &Role,
+    cx: &mut Context,
+    statement: &Statement,
+    line: CommandLine,
+) -> Result<RunChange, String> {
+    run.finish_seek();
+    let was_real = run.player.checked().cluster.is_replay();
+    if was_real
+        && run.script.is_none()
+        && matches!(statement, Statement::Real(event) if **event != RealEvent::Off)
+    {
+        return Err("only real servers write `real` lines".into());
+    }
+    let departure = Departure::of(&cx.page(run, role), statement);
+    branches::push_step(run, role, cx);
+    let before = last_event_id(&run.player);
+    let done = match statement {
+        Statement::Note(text) => notes::insert(run, text),
+        _ => run.player.act_as(statement.clone(), line.clone()),
+    };
+    cx.screen.notice = None;
+    if let Err(why) = done {
+        branches::discard_step(run, role);
+        cx.save();
+        return Err(why.to_string());
+    }
+    let fork = departure.map(|departure| departure.fork(run, role, cx, statement));
+    record_line(run, line);
+    branches::record_playhead(run);
+    Ok(RunChange { before, fork })
+}
+
+/// Gives the statement that has just run its line.
+fn record_line(run: &mut Run, mut line: CommandLine) {
+    let position = run.player.executed_statement_count() - 1;
+    let recorded = &run.player.recording().acts;
+    line.text.take_if(|text| *text == spelling::print(&recorded[position].statement));
+    // A caption may stand before other statements, which stay.
+    if position + 1 == recorded.len() {
+        run.output_mut().enter_at(position);
+    }
+    run.player.set_line(position, line);
+    run.transcript.first_new_statement.get_or_insert(position);
+}
+
+/// Lets a statement wait at the playhead. Where running it would begin a branch, so does this, because waiting commands only
+/// continue their own branch. Returns the branch that was left, if any.
+pub(crate) fn enqueue(
+    run: &mut Run,
+    role: &Role,
+    cx: &mut Context,
+    statement: &Statement,
+    line: CommandLine,
+) -> Option<Fork> {
+    let departure = Departure::of(&cx.page(run, role), statement);
+    branches::push_step(run, role, cx);
+    let fork = departure.map(|departure| {
+        run.player.end_here();
+        cx.screen.notice = None;
+        departure.fork(run, role, cx, statement)
+    });
+    let recording = run.player.recording();
+    let simultaneous = recording.count_before(run.now)..run.player.executed_statement_count();
+    let after = simultaneous
+        .filter(|position| !matches!(recording.acts[*position].statement, Statement::Note(_)))
+        .count();
+    let turn = Some(Turn { after: after as u32, number: run.stage.queue.next_id() as u32 });
+    run.stage.queue.push(statement.clone(), CommandLine { turn, ..line }, run.now);
+    branches::record_playhead(run);
+    fork
+}
+
+/// Returns whether an action at the playhead begins a new branch.
+pub(crate) fn begins_branch(page: &RunPage) -> bool {
+    // A story stays as it was prepared, even at its end, unless the visitor is recording it.
+    let leaves_story = || {
+        are_told(page) && !page.run.guide.extends_demo
+            || page.surface.is_presenting && is_item_without_captions(page)
+    };
+    page.run.step_scope != StepScope::Releasing
+        && (page.run.script.is_none() && (page.run.player.checked().cluster.is_replay() || leaves_story())
+            || page.run.now < page.run.latest
+            || has_simultaneous_statement_ahead(page.run))
+}
+
+/// The branch that a statement is about to leave.
+struct Departure {
+    state: UndoStep,
+    playhead: Position,
+    /// The commands that the new branch strikes out; `None` in a story, whose end they would give away.
+    later_lines: Option<Vec<(usize, Unrecorded)>>,
+    was_real: bool,
+    /// The branch of which the new one is a "what if"; `None` if the new one is the run from now on.
+    story: Option<u32>,
+}
+
+impl Departure {
+    /// Returns `None` if the statement continues the open branch.
+    fn of(page: &RunPage, statement: &Statement) -> Option<Departure> {
+        (!matches!(statement, Statement::Note(_)) && begins_branch(page)).then(|| Departure {
+            state: UndoStep::of(page.run, page.is_staged()),
+            playhead: page.run.listing().playhead,
+            later_lines: (!are_told(page) && !is_item_without_captions(page))
+                .then(|| page.run.listing().copy_later_lines()),
+            was_real: page.run.player.checked().cluster.is_replay(),
+            story: find_story_to_keep(page),
+        })
+    }
+
+    fn fork(self, run: &mut Run, role: &Role, cx: &mut Context, statement: &Statement) -> Fork {
+        let name = branches::fork_from(run, role, cx, &self.state, statement);
+        if let Some(story) = self.story {
+            run.branches.mark_what_if(story);
+        }
+        run.latest = run.now;
+        let output = run.output_mut();
+        match self.later_lines {
+            Some(lines) => output.strike_out_after(self.playhead, lines),
+            None => output.remove_after(self.playhead),
+        }
+        output.enter_at(self.playhead.executed);
+        Fork { name, was_real: self.was_real }
+    }
+}
+
+/// Returns whether the next event is a statement with the same timestamp as the playhead.
+fn has_simultaneous_statement_ahead(run: &Run) -> bool {
+    let next = run.player.kept_events().get(run.player.events().len());
+    next.is_some_and(|next| next.at == run.now && next.user_statement().is_some())
+}
+
+/// Shows in the caption why a statement was refused, and returns that reason.
+pub fn refuse(run: &mut Run, why: String) -> String {
+    run.caption.refuse(run.now, &why);
+    run.last_statement.refused = Some(why.clone());
+    run.sync();
+    why
+}

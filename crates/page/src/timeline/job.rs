@@ -1,0 +1,106 @@
+//! Work that takes several frames. A run has at most one job, and each frame gives it one slice.
+
+use crate::features::compare::state::PendingComparison;
+use crate::features::stage::state::Skip;
+use crate::model::run::Run;
+use crate::raft::Time;
+use crate::recording::Moment;
+use crate::timeline::stop_search::WaitingPress;
+
+/// The real time after which a job goes on in the next frame.
+const MAX_SLICE_MILLIS: f64 = 50.0;
+
+/// The events between two looks at the stopwatch.
+pub(crate) const EVENTS_PER_BATCH: u32 = 64;
+
+/// The events that a new job plays even on a slow device. They reach from one keyframe to the next, and through any step of a
+/// lesson, so such jobs end at once everywhere.
+pub(crate) const MIN_FIRST_EVENTS: u32 = 3_000;
+
+/// The events that are played in one go at most, whatever the stopwatch says. Lower in tests, which are not optimized.
+pub(crate) const MAX_SLICE_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
+
+#[derive(Clone, Debug)]
+pub enum Job {
+    /// Replays the run up to this moment.
+    Seek(Moment),
+    Skip(Skip),
+    /// Searches for the stop that a press has asked for.
+    FindStop(Box<WaitingPress>),
+    Compare(Box<PendingComparison>),
+    /// Runs the remaining lines of the open script. It waits while one of them seeks.
+    Script {
+        seek: Option<Moment>,
+    },
+}
+
+impl Run {
+    /// Returns the time to which an unfinished seek goes.
+    pub fn seek_goal(&self) -> Option<Time> {
+        self.seek_target().map(|target| target.at)
+    }
+
+    /// Returns whether an unfinished seek goes to a part of the run that hasn't been played yet, which can take seconds.
+    pub fn is_seeking_far(&self) -> bool {
+        matches!(self.job, Some(Job::Seek(_))) && self.dragged_to().is_none()
+    }
+
+    pub(crate) fn seek_target(&self) -> Option<Moment> {
+        match self.job.as_ref()? {
+            Job::Seek(goal) => Some(*goal),
+            Job::Script { seek } => *seek,
+            Job::Skip(_) | Job::FindStop(_) | Job::Compare(_) => None,
+        }
+    }
+
+    /// Begins a seek, or with `None` ends it. A new seek ends any other job but a script.
+    pub(crate) fn set_seek_goal(&mut self, goal: Option<Moment>) {
+        match (&mut self.job, goal) {
+            (Some(Job::Script { seek }), _) => *seek = goal,
+            (Some(Job::Seek(_)), None) | (_, Some(_)) => self.job = goal.map(Job::Seek),
+            (Some(Job::Skip(_) | Job::FindStop(_) | Job::Compare(_)) | None, None) => {}
+        }
+    }
+
+    pub fn skip(&self) -> Option<Skip> {
+        if let Some(Job::Skip(skip)) = self.job { Some(skip) } else { None }
+    }
+
+    /// Ends the skip that is under way, and returns it.
+    pub(crate) fn take_skip(&mut self) -> Option<Skip> {
+        self.skip().inspect(|_| self.job = None)
+    }
+
+    pub(crate) fn is_finding_stop(&self) -> bool {
+        matches!(self.job, Some(Job::FindStop(_)))
+    }
+
+    /// Ends the search for a stop, and returns its press.
+    pub(crate) fn take_waiting_press(&mut self) -> Option<Box<WaitingPress>> {
+        let job = self.job.take_if(|job| matches!(job, Job::FindStop(_)));
+        if let Some(Job::FindStop(press)) = job { Some(press) } else { None }
+    }
+
+    /// Returns how far the runs of a comparison have been played, in percent; `None` unless that is under way.
+    pub fn comparison_progress(&self) -> Option<u64> {
+        if let Some(Job::Compare(pending)) = &self.job { Some(pending.comparer.percent()) } else { None }
+    }
+
+    /// Returns whether the open script is running its remaining lines.
+    pub fn runs_script(&self) -> bool {
+        matches!(self.job, Some(Job::Script { .. }))
+    }
+}
+
+/// Lets `play` do `min_events` events of a job, and further batches while the frame's time lasts. `play` gets a number
+/// of events, and returns whether the job is done. Returns that too.
+pub(crate) fn play_slice(stopwatch: fn() -> f64, min_events: u32, play: &mut dyn FnMut(u32) -> bool) -> bool {
+    let deadline = stopwatch() + MAX_SLICE_MILLIS;
+    let mut is_done = play(min_events);
+    let mut played = min_events;
+    while !is_done && played < MAX_SLICE_EVENTS && stopwatch() < deadline {
+        is_done = play(EVENTS_PER_BATCH);
+        played += EVENTS_PER_BATCH;
+    }
+    is_done
+}

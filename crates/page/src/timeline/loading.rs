@@ -1,0 +1,93 @@
+//! Replaces the run with a recording from storage, a file or a link.
+
+use crate::base::clock;
+use crate::features::commands::console::line::LineContent;
+use crate::features::demo::state::Demo;
+use crate::features::demo::update_marks;
+use crate::features::runs::saved_run::{self, unsent};
+use crate::model::activity::Role;
+use crate::model::context::Context;
+use crate::model::notice::Notice;
+use crate::model::run::Run;
+use crate::recording::Player;
+use crate::recording::saved::{SavedBranch, SavedRun};
+use crate::sim::statement::{Refused, Setup};
+use crate::timeline::playback::Pause;
+use crate::words::language::phrase;
+use std::rc::Rc;
+
+/// Opens a run, paused at its playhead.
+pub(crate) fn open_saved_run(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    saved: &SavedRun,
+) -> Result<(), String> {
+    let SavedBranch { recording, end, now, origin, .. } = &saved.open;
+    let mut player = Player::open(recording.clone()).map_err(|refused| refused.to_string())?;
+    player.set_origin(origin.clone());
+    load_run(run, role, cx, player);
+    run.output_mut().clear(0);
+    run.playback.pause(Pause::Waiting);
+    saved.speed.into_iter().for_each(|stop| run.playback.choose_speed(stop));
+    run.restore(*now, *end);
+    run.sync();
+    run.stage.queue = saved_run::restore_queue(&saved.open);
+    run.branches = saved_run::restore_branches(saved);
+    let console = phrase!("open.continues", n = run.player.recording().acts.len()).to_string();
+    run.print(LineContent::Remark(console));
+    run.is_unverified = true;
+    report_alteration(run, &mut cx.screen.notice);
+    if let Some(text) = unsent::describe(saved) {
+        run.print(LineContent::Remark(text.clone()));
+        cx.screen.notice.get_or_insert(Notice { text, offer: None });
+    }
+    run.demo = Demo::read(&saved.comments);
+    run.guide.ending_revision = None;
+    // The run may be saved before the next message, and only the marks that were found are saved.
+    update_marks(&mut run.demo, &run.player);
+    Ok(())
+}
+
+/// Says which statement of an opened run the cluster has refused, if any, once the run has arrived at its playhead.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn report_alteration(run: &mut Run, notice: &mut Option<Notice>) {
+    run.is_unverified = run.seek_goal().is_some();
+    if let Some((at, statement, why)) = &run.player.timeline().refused
+        && !run.player.is_foreign()
+        && !run.is_unverified
+    {
+        let when = clock::seconds(*at);
+        let text = phrase!("open.altered", line = statement.to_string(), time = when, why = why.phrase())
+            .to_string();
+        *notice = Some(Notice { text: text.clone(), offer: None });
+        run.print(LineContent::Refused(text));
+    }
+}
+
+/// Replaces the run with a new one.
+///
+/// # Errors
+///
+/// If the setup is invalid. The run is then unchanged.
+pub fn begin(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup) -> Result<(), Refused> {
+    begin_with(run, role, cx, Player::new(setup)?);
+    Ok(())
+}
+
+/// Replaces the run with `player`'s. A story ends, and so does the watching of real servers.
+pub(crate) fn begin_with(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
+    if matches!(role, Role::Story(_) | Role::Live) {
+        *role = Role::FreePlay;
+    }
+    load_run(run, role, cx, player);
+}
+
+/// Like `begin_with`, for a run that belongs to the open activity. A lesson's step waits for the learner's return.
+pub fn load_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
+    run.replace(player, cx.screen);
+    if let Role::Lesson(lesson) = role {
+        run.is_in_lesson = true;
+        Rc::make_mut(lesson).at.away |= lesson.is_loaded();
+    }
+}

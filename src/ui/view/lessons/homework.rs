@@ -1,0 +1,178 @@
+//! Homework in the page: the form that makes its link, and the code that a student hands in.
+
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::lesson::hand_in::MAX_IDENTITY_CHARS;
+use crate::recording::link::locks::{Lock, Locks};
+use crate::ui::browser::lessons::draw_random_number;
+use crate::ui::browser::{clipboard, shared_url};
+use crate::ui::state::features::lessons::data::IndexEntry;
+use crate::ui::state::features::lessons::homework::{count_solved, get_identity, make_hand_in};
+use crate::ui::state::features::lessons::link::{Homework, MAX_LABEL_CHARS};
+use crate::ui::state::features::lessons::state::HandInAction;
+use crate::ui::state::features::share::assignment::append_locks;
+use crate::ui::state::model::input::Input;
+use crate::ui::state::shell::sharing::describe_copy;
+use crate::ui::view::button;
+use crate::ui::view::lessons::{Props, students};
+use crate::words::language::phrase;
+use crate::words::with_gap;
+
+/// The locks that leave every challenge solvable. A challenge itself forbids the settings that it doesn't need.
+const LOCKS: [Lock; 2] = [Lock::Hints, Lock::Solutions];
+
+#[derive(Properties, PartialEq)]
+pub(super) struct FormProps {
+    pub challenges: Vec<IndexEntry>,
+    pub is_open: bool,
+}
+
+/// Draws a checkbox for each challenge, and the link that leads through the chosen ones.
+#[component]
+pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Html {
+    let chosen = use_state(Vec::<String>::new);
+    let locks = use_state(|| LOCKS.into_iter().fold(Locks::default(), Locks::with));
+    let lock_boxes = LOCKS.map(|lock| {
+        let mut toggled = *locks;
+        toggled.toggle(lock);
+        let setter = locks.setter();
+        html! { <label><input type="checkbox" checked={locks.has(lock)} onchange={move |_| setter.set(toggled)} />{ lock.sentence() }</label> }
+    });
+    let label = use_state(String::new);
+    let setter = label.setter();
+    let oninput =
+        move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let homework = Homework { challenges: (*chosen).clone(), label: (*label).clone() };
+    let link = shared_url() + &append_locks(&homework.fragment(), *locks);
+    html! {
+        <details class="homework-form" open={*is_open}>
+            <summary class="btn">{ phrase!("homework.set").text() }</summary>
+            <p>{ phrase!("homework.choose").text() }</p>
+            <p>
+                { with_gap(phrase!("homework.public").text()) }
+                <a href="lessons/teaching.html#challenges-of-your-own" target="_blank" rel="noopener">{ phrase!("homework.own").text() }</a>
+            </p>
+            <ol>{ for challenges.iter().map(|listed| challenge_box(listed, &chosen)) }</ol>
+            <p class="row">{ for lock_boxes }</p>
+            <label class="identity">{ phrase!("homework.ask").text() }
+                <input type="text" maxlength={MAX_LABEL_CHARS.to_string()} placeholder={phrase!("homework.name").text()} value={homework.label} {oninput} />
+            </label>
+            if !chosen.is_empty() {
+                <CopyField label={phrase!("homework.link").text()} button={phrase!("share.copy_link").text()} text={link} />
+            }
+        </details>
+    }
+}
+
+fn challenge_box(listed: &IndexEntry, chosen: &UseStateHandle<Vec<String>>) -> Html {
+    let position = chosen.iter().position(|id| *id == listed.id);
+    let mut toggled = (**chosen).clone();
+    toggled.retain(|id| *id != listed.id);
+    toggled.extend(position.is_none().then(|| listed.id.clone()));
+    let setter = chosen.setter();
+    html! {
+        <li><label>
+            <input type="checkbox" value={listed.id.clone()} checked={position.is_some()} onchange={move |_| setter.set(toggled.clone())} />
+            <i>{ for position.map(|position| position + 1) }</i><b>{ &listed.title }</b>
+            <span>{ phrase!("course.level", n = listed.weight, par = listed.par).to_string() }</span>
+        </label></li>
+    }
+}
+
+/// Draws the hand-in, if the open challenge is part of a homework.
+pub(super) fn hand_in(props: &Props) -> Html {
+    html! { if props.lesson_state.homework_position().is_some() { <HandIn ..props.clone() /> } }
+}
+
+/// Draws the field that asks who the student is, and their code. It is folded while they work on a challenge.
+#[component]
+fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
+    let report = send.clone();
+    use_effect_with((), move |()| report.emit(Input::HomeworkShown(draw_random_number()).into()));
+    let homework = &lesson_state.homework;
+    let solved = count_solved(homework, course);
+    let is_solved = lesson_state.link.to_challenge().is_some_and(|id| course.progress.solution(id).is_some());
+    // Folding it again would hide the field from the student who has just taken over.
+    let was_solved = use_mut_ref(|| false);
+    *was_solved.borrow_mut() |= is_solved;
+    let is_open = *was_solved.borrow();
+    let field = use_node_ref();
+    let name_field = field.clone();
+    let latest_student = use_mut_ref(|| course.student_id);
+    use_effect_with(course.student_id, move |id| {
+        let is_new_student = latest_student.replace(*id) != *id;
+        if let Some(field) = name_field.cast::<HtmlInputElement>().filter(|_| is_new_student) {
+            // This cannot fail, because the element is focusable.
+            let _ = field.focus();
+        }
+    });
+    let label = if homework.label.is_empty() { phrase!("homework.name").text() } else { &homework.label };
+    let oninput = send.reform(|event: InputEvent| {
+        HandInAction::SetIdentity(event.target_unchecked_into::<HtmlInputElement>().value()).into()
+    });
+    let identity = get_identity(homework, course);
+    let hand_in = make_hand_in(homework, course);
+    let node = use_node_ref();
+    let details = node.clone();
+    use_effect_with(hand_in.is_some(), move |_| {
+        // The code appears below the field as the student types, where a small window has no room for it.
+        if let Some(details) = details.cast::<Element>().filter(|it| it.matches(":focus-within") == Ok(true))
+        {
+            details.scroll_into_view_with_bool(false);
+        }
+    });
+    let code = match hand_in {
+        Some(hand_in) => html! {
+            <CopyField label={phrase!("homework.code", name = &hand_in.sender.identity).to_string()} button={phrase!("homework.copy").text()} text={hand_in.print()}>
+                { button::button("btn", phrase!("homework.save").text(), HandInAction::Save.into(), send) }
+            </CopyField>
+        },
+        None if solved == 0 => html! { <p class="facts">{ phrase!("homework.unsolved").text() }</p> },
+        None => html! { <p class="facts">{ phrase!("homework.unnamed").text() }</p> },
+    };
+    html! {
+        <details class="hand-in" ref={node} open={is_open}>
+            <summary>
+                { phrase!("homework.hand_in", n = solved, all = homework.challenges.len()).to_string() }
+                if !identity.trim().is_empty() { { format!(" · {identity}") } }
+            </summary>
+            <label class="identity"><span>{ label }</span>
+                <input ref={field} type="text" maxlength={MAX_IDENTITY_CHARS.to_string()} autocomplete={if homework.label.is_empty() { "name" } else { "off" }}
+                    spellcheck="false" value={identity.to_owned()} {oninput} />
+            </label>
+            { students::view(course, send) }
+            { code }
+        </details>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct CopyProps {
+    label: AttrValue,
+    button: &'static str,
+    text: String,
+    /// Further buttons.
+    #[prop_or_default]
+    children: Html,
+}
+
+/// Draws a text with a button that copies it.
+#[component]
+fn CopyField(CopyProps { label, button, text, children }: &CopyProps) -> Html {
+    let copied = use_state(|| None::<(String, bool)>);
+    let status = copied.as_ref().filter(|(old, _)| old == text).map(|(_, done)| describe_copy(*done));
+    let own = text.clone();
+    let setter = copied.setter();
+    let onclick = move |_| {
+        let text = own.clone();
+        let setter = setter.clone();
+        clipboard::copy(&own, move |done| setter.set(Some((text, done))));
+    };
+    html! {
+        <div class="copy-field">
+            <label class="code-of">{ label.clone() }<textarea readonly=true rows="2" value={text.clone()} /></label>
+            <p class="row"><button class="btn" {onclick}>{ *button }</button>{ children.clone() }<span role="status">{ for status }</span></p>
+        </div>
+    }
+}

@@ -1,0 +1,190 @@
+//! The field for a class's result codes, and the table of their verdicts.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use crate::lesson::code::VerifyError;
+use crate::lesson::marks::name_or_number;
+use crate::lesson::pasted::{Place, Unused};
+use crate::lesson::verdict::Confirmed;
+use crate::script::print_span;
+use crate::ui::browser::dropped_files;
+use crate::ui::state::features::lessons::course::{Course, Results};
+use crate::ui::state::features::lessons::state::MarksAction;
+use crate::ui::state::features::lessons::{LessonAction, LoadState};
+use crate::ui::state::model::input::Input;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::view::button::send_on_click;
+use crate::ui::view::lessons::{button, marks};
+use crate::words::language::{Slot, phrase};
+
+/// More files than this are only counted.
+const MAX_NAMED_FILES: usize = 5;
+
+pub(crate) fn view(course: &Course, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
+    let paste = send.reform(|event: InputEvent| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        LessonAction::ShowResults(Some(field.value())).into()
+    });
+    let table = match &course.editions {
+        LoadState::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
+        LoadState::Not | LoadState::Coming => {
+            html! { <p class="loading">{ phrase!("codes.loading").text() }</p> }
+        }
+        LoadState::Failed(why) => html! {
+            <p class="row" role="alert">
+                { phrase!("codes.not_loaded", why = why).to_string() }{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }
+            </p>
+        },
+    };
+    html! {
+        <>
+            { button(send, "", phrase!("dock.back").text(), LessonAction::Leave) }
+            <div class="lesson-text class-results">
+                <h2>{ phrase!("codes.title").text() }</h2>
+                <p>{ phrase!("codes.text").text() }</p>
+                <label class="code-of">{ phrase!("codes.field").text() }
+                    <textarea rows="5" wrap="off" spellcheck="false" value={AttrValue::from(results.text.clone())} oninput={paste} />
+                </label>
+                { draw_files(results, send) }
+                { marks::homework_field(results, send) }
+                { table }
+            </div>
+        </>
+    }
+}
+
+/// Draws the button that adds files, and the files that were added.
+fn draw_files(results: &Results, send: &Callback<Msg>) -> Html {
+    let send_files = send.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        field.files().iter().for_each(|files| dropped_files::open_chosen(files, send_files.clone()));
+        field.set_value("");
+    });
+    let added = match results.files.len() {
+        0 => phrase!("codes.files.none"),
+        1..=MAX_NAMED_FILES => {
+            phrase!("codes.files.names", names = Slot::list(results.files.iter().map(|file| &file.name)))
+        }
+        n => phrase!("codes.files.count", n = n),
+    };
+    html! {
+        <>
+            <p class="row class-files">
+                <label class="btn">{ phrase!("codes.files.add").text() }<input class="out-of-sight" type="file" multiple=true onchange={onchange.clone()} /></label>
+                <label class="btn">{ phrase!("codes.files.folder").text() }<input class="out-of-sight" type="file" webkitdirectory=true {onchange} /></label>
+                <span>{ added.to_string() }</span>
+                if !results.files.is_empty() {
+                    <button class="btn quiet" onclick={send_on_click(MarksAction::RemoveFiles.into(), send)}>{ phrase!("codes.files.remove").text() }</button>
+                }
+            </p>
+            { for results.unread_files.iter().chain(&results.refusal).map(|why| html! { <p class="refused" role="alert">{ why }</p> }) }
+            if results.is_too_large { <p class="refused" role="alert">{ phrase!("codes.too_large").text() }</p> }
+        </>
+    }
+}
+
+#[derive(Properties)]
+struct TableProps {
+    results: Rc<Results>,
+    send: Callback<Msg>,
+}
+
+impl PartialEq for TableProps {
+    fn eq(&self, other: &TableProps) -> bool {
+        Rc::ptr_eq(&self.results, &other.results)
+    }
+}
+
+/// Counts the verdicts, and asks for more after each drawing. The tables are drawn once, when all are there.
+#[component]
+fn Table(TableProps { results, send }: &TableProps) -> Html {
+    let is_busy = results.is_busy();
+    let ask = send.clone();
+    use_effect(move || {
+        let timeout = is_busy.then(|| Timeout::new(0, move || ask.emit(Input::JudgeNext.into())));
+        move || drop(timeout)
+    });
+    let done = results.judgements.len();
+    let solved = results.judgements.iter().filter(|judgement| judgement.verdict.is_ok()).count();
+    let summary = match results.class.submissions.len() {
+        0 => String::new(),
+        all if is_busy => phrase!("codes.progress", n = done, all = all).to_string(),
+        all => phrase!("codes.summary", n = solved, all = all).to_string(),
+    };
+    html! {
+        <>
+            <p role="status" aria-busy={is_busy.to_string()}>{ summary }</p>
+            { marks::column_choice(&results.roster, send) }
+            { marks::view(results, send) }
+            if !is_busy && done > 0 { { draw_unused(&results.class.unused) }{ draw_skipped(&results.class.skipped) }{ draw_verdicts(results) } }
+        </>
+    }
+}
+
+fn draw_unused(files: &[Unused]) -> Html {
+    html! {
+        if !files.is_empty() {
+            <p>{ phrase!("codes.unused").text() }</p>
+            <ul class="skipped-rows">{ for files.iter().map(|file| html! { <li>{ file.describe() }</li> }) }</ul>
+        }
+    }
+}
+
+fn draw_skipped(lines: &[(Place, String)]) -> Html {
+    let item =
+        |(place, text): &(Place, String)| html! { <li>{ format!("{}: {text}", place.describe()) }</li> };
+    html! {
+        if !lines.is_empty() {
+            <p>{ phrase!("codes.skipped").text() }</p>
+            <ul class="skipped-rows">{ for lines.iter().map(item) }</ul>
+        }
+    }
+}
+
+fn draw_verdicts(Results { roster, judgements, .. }: &Results) -> Html {
+    let headings = [
+        phrase!("codes.name"),
+        phrase!("codes.verdict"),
+        phrase!("lesson.challenge"),
+        phrase!("codes.actions"),
+        phrase!("codes.par"),
+    ];
+    let rows = judgements
+        .iter()
+        .enumerate()
+        .map(|(at, it)| row(name_or_number(roster.get_name(at), at), &it.verdict));
+    html! {
+        <>
+            <h3>{ phrase!("codes.all").text() }</h3>
+            <table>
+                <thead><tr>{ for headings.map(|heading| html! { <th scope="col">{ heading.text() }</th> }) }</tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+        </>
+    }
+}
+
+fn row(name: String, verdict: &Result<Confirmed, VerifyError>) -> Html {
+    let cells = match verdict {
+        Ok(Confirmed { challenge, grade }) => html! {
+            <>
+                <td title={phrase!("codes.took", time = print_span(grade.took)).to_string()}>{ phrase!("codes.solved").text() }</td>
+                <td>{ &challenge.title }</td>
+                <td>{ grade.actions }</td>
+                <td>{ challenge.par }</td>
+            </>
+        },
+        Err(VerifyError::Failed(why)) => {
+            html! { <><td class="refused">{ phrase!("codes.refused").text() }</td><td colspan="3">{ why }</td></> }
+        }
+        Err(VerifyError::OtherVersion(why)) => {
+            html! { <><td>{ phrase!("codes.undecided").text() }</td><td colspan="3">{ why }</td></> }
+        }
+    };
+    html! { <tr><th scope="row">{ name }</th>{ cells }</tr> }
+}
