@@ -211,7 +211,14 @@ impl Scale {
         let beside =
             size.width > (MIN_WIDTH_FOR_SIDE_LABELS * font).max(MIN_ASPECT_FOR_SIDE_LABELS * size.height);
         let roles = servers <= if beside { MAX_SERVERS_WITH_ROLES } else { 5 };
-        Scale { radius, font, k: 1.0, beside, roles, is_slide: venue == Venue::Slide }.with_radius(radius)
+        let is_slide = venue == Venue::Slide;
+        // One or two servers would leave most of a slide empty. Their labels are large enough already.
+        let growth = match servers {
+            1 if is_slide => 1.8,
+            2 if is_slide => 1.25,
+            _ => 1.0,
+        };
+        Scale { radius, font, k: 1.0, beside, roles, is_slide }.with_radius(growth * radius)
     }
 
     /// Returns this scale for discs of another size. Lines grow more slowly than large discs do.

@@ -34,8 +34,8 @@ const MIN_DRAG: i32 = 8;
 const OUTAGE_TIP_RISE: i32 = 90;
 /// The size at which the chart looks best. With more room, it is enlarged.
 const NATURAL_SIZE: (f64, f64) = (1_150.0, 470.0);
-/// How much larger the chart is for a class, if it has the room.
-const PRESENTED_SCALE: f64 = 1.25;
+/// How much larger the chart is for a class, if it has the room. Its smallest type then has 18 pixels.
+const PRESENTED_SCALE: f64 = 1.5;
 
 #[derive(Properties, PartialEq)]
 struct Props {

@@ -97,10 +97,14 @@ fn aim(node: &NodeRef, place: Option<Place>) {
 
 /// Returns the element that shows a place most exactly; `None` if the picture doesn't show the place.
 fn find_element(place: Place) -> Option<Element> {
-    let of_server = |id| [format!(".ring [data-server='{id}']"), format!(".logs [data-of='{id}']")];
+    // The parts that a slide doesn't show keep their boxes, for screen readers.
+    let of_server = |id| {
+        [format!(".shows-ring .ring [data-server='{id}']"), format!(".shows-logs .logs [data-of='{id}']")]
+    };
     let selectors = match place {
         Place::Entry(id, index) => {
-            [vec![format!(".logs [data-entry='{id}:{index}'] > .entry")], of_server(id).into()].concat()
+            let cells = [format!("[data-entry='{id}:{index}']"), format!("[data-lost='{index}']")];
+            [cells.map(|cell| format!(".shows-logs .logs {cell} > .entry")), of_server(id)].concat()
         }
         Place::Server(id) => of_server(id).into(),
         Place::Client(id) => vec![format!(".stage [data-client='{id}']")],

@@ -140,7 +140,7 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     };
     let mut size = TypeSize::of_letter(letter.0);
     if is_slide && table.lines.is_empty() {
-        size = size.grow(&table, room);
+        size = size.grow(&table, room, emphasis.pointing.harm().is_some() && notes.is_empty());
     }
     let percent = (100 * table_letters).div_ceil(wanted.letters.max(1));
     let node = use_node_ref();

@@ -6,7 +6,7 @@ use crate::raft::ServerId;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{Anchor, Point, Size};
 use crate::ui::draw::glyph::count::CountMark;
-use crate::ui::draw::glyph::message::Form;
+use crate::ui::draw::glyph::message::{self, Form};
 use crate::ui::draw::glyph::{CROWN, px, svg_translate, svg_translate_and_scale};
 
 /// The height of a line of text, and the width of the crown with its space, in em.
@@ -60,23 +60,30 @@ impl Gauge {
 /// The space around a parked message, in pixels.
 const PARKING_GAP: f64 = 4.0;
 
+/// Returns the factor by which a parked message grows, so that its word is no smaller than the words after it.
+fn parked_scale(font: f64) -> f64 {
+    (font / message::FONT).max(1.0)
+}
+
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn size_of_parked(form: &Form, words: &str, font: f64) -> Size {
     let text = if words.is_empty() { 0.0 } else { text_width(words, font) + 2.0 * PARKING_GAP };
+    let k = parked_scale(font);
     Size {
-        width: form.size().width + text + 2.0 * PARKING_GAP,
-        height: form.size().height.max(font) + 2.0 * PARKING_GAP,
+        width: k * form.size().width + text + 2.0 * PARKING_GAP,
+        height: (k * form.size().height).max(font) + 2.0 * PARKING_GAP,
     }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_parked(form: &Form, words: &str, left: Point, font: f64) -> Html {
     let Size { width, height } = size_of_parked(form, words, font);
-    let own = form.size().width;
+    let k = parked_scale(font);
+    let own = k * form.size().width;
     html! {
         <g transform={svg_translate(left)} data-waiting="">
             <rect class="parking" y={px(1.0 - height / 2.0)} width={px(width)} height={px(height - 2.0)} rx="9" />
-            <g transform={svg_translate(Point { x: PARKING_GAP + own / 2.0, y: 0.0 })}>{ form.draw() }</g>
+            <g transform={svg_translate_and_scale(Point { x: PARKING_GAP + own / 2.0, y: 0.0 }, k)}>{ form.draw() }</g>
             <text class="plain" x={px(own + 2.0 * PARKING_GAP)} y={px(font * 0.35)} font-size={px(font)}>{ words.to_owned() }</text>
         </g>
     }

@@ -21,7 +21,7 @@ use crate::words::count_letters;
 use crate::words::language::{Phrase, phrase};
 
 const MAX_LETTERS: usize = 12;
-const FONT: f64 = 13.0;
+pub(super) const FONT: f64 = 13.0;
 /// The width of a letter in the typeface of commands, and of a letter of an entry's index, which is set more tightly.
 const LETTER_WIDTH: f64 = 7.8;
 const INDEX_LETTER_WIDTH: f64 = 6.3;

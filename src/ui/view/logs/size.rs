@@ -10,6 +10,8 @@ const SPLIT_HEIGHT: usize = 45;
 /// The limits of [`TypeSize::growth`] and [`TypeSize::stretch`].
 const MAX_GROWTH: f64 = 1.8;
 const MAX_STRETCH: f64 = 1.3;
+/// The limit of the stretch if no entry shows a command. The boxes are then about square.
+const MAX_STRETCH_OF_BOXES: f64 = 2.0;
 /// The least height of a row with grown type, in em.
 const MIN_ROW_EM: f64 = 2.3;
 /// The size of the words around grown entries, relative to the entries' type.
@@ -39,17 +41,27 @@ impl TypeSize {
         }
     }
 
-    /// Returns the largest type with which a table fits a width and a height in pixels.
+    /// Returns the largest type with which a table fits a width and a height in pixels. If `is_final`, the table keeps no
+    /// room for notes or for further writes.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(super) fn grow(self, table: &LogTable, (width, height): (f64, f64)) -> TypeSize {
-        let letters = table.letters().max(MIN_LETTERS).next_multiple_of(STEP_LETTERS);
+    pub(super) fn grow(self, table: &LogTable, (width, height): (f64, f64), is_final: bool) -> TypeSize {
+        let has_only_boxes = !table.is_empty() && table.columns.iter().all(|column| !column.has_label);
+        let letters = if is_final {
+            table.letters() - table.margins.note_letters + 1
+        } else if has_only_boxes {
+            table.letters()
+        } else {
+            table.letters().max(MIN_LETTERS)
+        };
+        let letters = letters.next_multiple_of(STEP_LETTERS);
         let by_width = width / (letters as f64 * self.least_letter);
         let row = 100.0 * height / measure_rows(table).max(100) as f64;
         let knowledge = if table.has_knowledge { 1.0 } else { 0.0 };
         let by_height = row / (MIN_ROW_EM + knowledge) / (self.least_letter / LETTER_WIDTH_EM);
         let round_down = |factor: f64, most: f64| ((20.0 * factor).floor() / 20.0).clamp(1.0, most);
         let growth = round_down(by_width.min(by_height), MAX_GROWTH);
-        TypeSize { growth, stretch: round_down(by_width / growth, MAX_STRETCH), ..self }
+        let max_stretch = if has_only_boxes { MAX_STRETCH_OF_BOXES } else { MAX_STRETCH };
+        TypeSize { growth, stretch: round_down(by_width / growth, max_stretch), ..self }
     }
 
     /// Returns the width that a character of a column takes, in pixels.
@@ -88,7 +100,7 @@ mod tests {
                 &cluster,
                 Room { letters, rows: usize::MAX, purpose: Purpose::Slide, ..Room::default() },
             );
-            let size = least.grow(&table, (width, height));
+            let size = least.grow(&table, (width, height), false);
             assert!(table.letters() as f64 * size.letter() <= width, "{writes} writes in {width} pixels");
             size.growth
         };

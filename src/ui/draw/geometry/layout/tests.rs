@@ -390,6 +390,7 @@ fn servers_move_only_if_no_straight_line_separates_the_sides() {
 #[test]
 fn a_slides_discs_grow_with_its_box_and_its_messages_stay_readable() {
     for (width, height, count, min_radius) in [
+        (1150.0, 480.0, 1, 100.0),
         (1150.0, 480.0, 5, 55.0),
         (1750.0, 740.0, 5, 85.0),
         (450.0, 450.0, 5, 42.0),
