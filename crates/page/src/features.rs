@@ -3,6 +3,7 @@
 pub mod announcements;
 pub mod article;
 pub mod be_a_server;
+pub mod branches;
 pub mod chart;
 pub mod commands;
 pub mod compare;

@@ -1,15 +1,10 @@
 //! The recording, the playhead, the branches and the job.
 
-pub mod apply;
-pub mod branches;
 pub mod caption;
 pub mod job;
 pub mod last_statement;
-pub mod loading;
 pub mod lost;
-pub mod notes;
 pub mod operation_log;
-pub mod origins;
 pub mod overview;
 pub mod places;
 pub mod playback;

@@ -12,10 +12,10 @@ use web_sys::{Document, Element};
 use crate::recording::Recording;
 use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::ui::browser::files;
+use crate::ui::state::features::branches::state::Branches;
 use crate::ui::state::features::commands::queue::state::Queue;
 use crate::ui::state::features::runs::saved_run;
 use crate::ui::state::model::run::Run;
-use crate::ui::state::timeline::branches::state::Branches;
 
 /// The last known state of the run.
 #[derive(Clone, Debug, Default)]

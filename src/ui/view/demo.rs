@@ -4,6 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
+use crate::ui::state::features::branches::state::BranchAction;
 use crate::ui::state::features::demo::editor;
 use crate::ui::state::features::demo::editor::Row;
 use crate::ui::state::features::demo::state::{DemoAction, Draft};
@@ -12,7 +13,6 @@ use crate::ui::state::features::story::notes;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::timeline::branches::state::BranchAction;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::commands::sentence;

@@ -13,6 +13,9 @@ pub mod statements;
 pub mod transcript;
 pub mod waiting;
 
+use crate::features::branches;
+use crate::features::branches::apply;
+use crate::features::branches::state::StepScope;
 use crate::features::commands::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::features::commands::named_clients::{NamedClients, mentions};
 use crate::features::commands::newcomers::Newcomers;
@@ -26,10 +29,8 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::recording::{Author, CommandLine, Moment, Turn};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
-use crate::timeline::branches::state::StepScope;
 use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::timeline::seek::is_present;
-use crate::timeline::{apply, branches};
 use crate::words::language::phrase;
 
 /// The number of commands at the end of the queue that get a frame each during a jump in time.

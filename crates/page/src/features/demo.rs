@@ -11,6 +11,8 @@ pub mod winner;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use crate::features::branches::state::{BranchAction, Branches, UndoStep};
+use crate::features::branches::{self, tree, undo};
 use crate::features::demo::lines::{MAX_EDITED_EVENTS, Take};
 use crate::features::demo::state::{Demo, Mark};
 use crate::features::story::notes;
@@ -21,8 +23,6 @@ use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Player, Timed};
-use crate::timeline::branches::state::{BranchAction, Branches, UndoStep};
-use crate::timeline::branches::{self, tree, undo};
 use crate::words::language::phrase;
 
 /// The list would be of no use with more lines.

@@ -9,6 +9,7 @@ pub mod state;
 
 use std::rc::Rc;
 
+use crate::features::branches::notes;
 use crate::features::commands;
 use crate::features::events::found::EventMatches;
 use crate::features::events::kind::note_of;
@@ -22,7 +23,6 @@ use crate::model::msg::Effect;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::sim::statement::Statement;
-use crate::timeline::notes;
 
 /// Applies a user action to the event list.
 pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, browse: EventListAction) {

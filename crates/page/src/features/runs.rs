@@ -2,6 +2,8 @@
 
 pub mod autosave;
 pub mod file_kind;
+pub mod loading;
+pub mod origins;
 pub mod pending;
 pub mod plan;
 pub mod saved_run;

@@ -9,8 +9,10 @@ pub mod state;
 
 use std::rc::Rc;
 
+use crate::features::branches::{self, undo};
 use crate::features::rules::state::with_separators;
 use crate::features::runs::autosave;
+use crate::features::runs::loading;
 use crate::features::script::link::describe_wrong_lines;
 use crate::features::script::state::{Cases, ScriptAction, ScriptRunner};
 use crate::features::story::notes;
@@ -22,9 +24,7 @@ use crate::model::run::Run;
 use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
-use crate::timeline::branches::{self, undo};
 use crate::timeline::job::Job;
-use crate::timeline::loading;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 

@@ -12,6 +12,7 @@ pub mod situations;
 pub mod waiting_press;
 
 use crate::base::direction::Direction;
+use crate::features::branches::notes::open_story;
 use crate::features::demo;
 use crate::features::lessons::LessonAction;
 use crate::model::action::Action;
@@ -22,7 +23,6 @@ use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::raft::Time;
 use crate::story::turning::stops::{self, Outcome, Position};
-use crate::timeline::notes::open_story;
 use crate::timeline::playback::Pause;
 use crate::timeline::segment::{Segment, SegmentKind, is_note};
 use crate::timeline::stop_search::{PressKind, find_end_of_repeats};

@@ -5,6 +5,7 @@ pub mod state;
 use std::rc::Rc;
 
 use crate::base::selection::Selection;
+use crate::features::branches;
 use crate::features::commands;
 use crate::features::commands::console::line::LineContent;
 use crate::features::runs::autosave;
@@ -18,7 +19,6 @@ use crate::model::screen::Screen;
 use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
-use crate::timeline::branches;
 use crate::timeline::playback::Pause;
 use crate::why::{self, Subject};
 use crate::words;

@@ -3,6 +3,7 @@
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::features::be_a_server::state::PracticeAction;
+use crate::features::branches::state::BranchAction;
 use crate::features::chart::state::ChartAction;
 use crate::features::commands::console::edit::Edit;
 use crate::features::compare::state::{CompareAction, WhatIfAction};
@@ -29,7 +30,6 @@ use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::Statement;
 use crate::story;
-use crate::timeline::branches::state::BranchAction;
 use crate::timeline::target::SeekTarget;
 
 /// The visitor's intent, which may be refused.

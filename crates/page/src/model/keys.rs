@@ -7,6 +7,7 @@
 use Group::{Between, Clusters, Console, Lessons, Screen, Servers, Time};
 
 use crate::base::direction::Direction;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::edit::Edit;
 use crate::features::events::state::EventListAction;
 use crate::features::lessons::state::LessonAction;
@@ -21,7 +22,6 @@ use crate::model::layout::{Section, Tool};
 use crate::model::panes::Pane;
 use crate::model::press::{Focus, KeyPress};
 use crate::model::screen::Dialog;
-use crate::timeline::branches::state::BranchAction;
 use crate::words::language::{Phrase, phrase};
 
 /// An action that a shortcut or the palette can run.

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use needs::{LOCKS_OF_LOGS, Need, find_need, list_locks, steers_comparison};
 pub use refusal::Refusal;
 
+use crate::features::branches::state::BranchAction;
 use crate::features::demo::state::DemoAction;
 use crate::features::lessons::state::LessonState;
 use crate::lesson::means::parse_lines;
@@ -18,7 +19,6 @@ use crate::model::layout::Tool;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
 use crate::sim::statement::Statement;
-use crate::timeline::branches::state::BranchAction;
 
 /// All that decides whether an action is allowed. The default allows what free play does.
 ///

@@ -1,6 +1,7 @@
 //! A run, the position in it, and all that the page knows about it.
 
 use crate::base::selection::Selection;
+use crate::features::branches::state::{Branches, StepScope};
 use crate::features::chart::state::ChartState;
 use crate::features::commands::console::issued::Listing;
 use crate::features::commands::console::line::{LineContent, Position, Unrecorded};
@@ -28,7 +29,6 @@ use crate::raft::{ServerId, Time};
 use crate::recording::{Frame, Moment, Player};
 use crate::sim::statement::Setup;
 use crate::story::TriedActions;
-use crate::timeline::branches::state::{Branches, StepScope};
 use crate::timeline::caption::CaptionState;
 use crate::timeline::job::Job;
 use crate::timeline::last_statement::LastStatement;

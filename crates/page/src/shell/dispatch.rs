@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::selection::Selection;
+use crate::features::branches;
 use crate::features::chart;
 use crate::features::commands;
 use crate::features::commands::console::edit::Edit;
@@ -51,7 +52,6 @@ use crate::shell::runs::opening;
 use crate::shell::{
     self, article, exercises, missing_rule, next, saving, scenarios, search, settings, sharing, typing,
 };
-use crate::timeline::branches;
 use crate::why::Subject;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.

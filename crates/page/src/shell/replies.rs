@@ -3,6 +3,7 @@
 use crate::features::commands::statements;
 use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
+use crate::features::runs::origins;
 use crate::features::screen;
 use crate::model::action::OpenAction;
 use crate::model::notice::Notice;
@@ -15,7 +16,6 @@ use crate::shell::model::Model;
 use crate::shell::runs::storage_reports;
 use crate::shell::update::finish;
 use crate::shell::{self, exercises, search, sharing};
-use crate::timeline::origins;
 
 /// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
 ///

@@ -7,6 +7,7 @@ use crate::features::commands::console::state::InputHistory;
 use crate::features::history;
 use crate::features::inside;
 use crate::features::lessons::course::Course;
+use crate::features::runs::origins;
 use crate::features::runs::pending::Request;
 use crate::features::runs::state::SavedRuns;
 use crate::lesson::view::View;
@@ -20,7 +21,6 @@ use crate::shell::model::{Model, StartupInput};
 use crate::shell::runs::opening;
 use crate::shell::visit::address;
 use crate::shell::visit::reload::{self, TabMemory};
-use crate::timeline::origins;
 
 impl Model {
     /// Creates the model as the page loads. It opens the place that the tab remembers, or else the URL, or else the last

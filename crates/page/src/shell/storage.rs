@@ -3,6 +3,7 @@
 use std::mem::take;
 use std::rc::Rc;
 
+use crate::features::branches::undo;
 use crate::features::lecture::state::NamedRun;
 use crate::features::lessons::attempt;
 use crate::features::lessons::effects::LessonEffect;
@@ -18,7 +19,6 @@ use crate::model::page::Page;
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
 use crate::shell::model::Model;
-use crate::timeline::branches::undo;
 use crate::words::language::phrase;
 
 /// Runs a side effect. One that doesn't concern the storage does nothing.

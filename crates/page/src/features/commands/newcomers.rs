@@ -4,6 +4,7 @@
 //! records further statements, right after the one that brings the server.
 
 use crate::facts::Connection;
+use crate::features::branches;
 use crate::features::stage::rewiring;
 use crate::model::activity::Role;
 use crate::model::context::Context;
@@ -14,7 +15,6 @@ use crate::sim::cluster::Cluster;
 use crate::sim::schedule::Schedule;
 use crate::sim::statement::Statement;
 use crate::story::sides::{Side, is_gone, sides};
-use crate::timeline::branches;
 
 /// The servers that a statement brings into a split ring, and the side on which they belong.
 pub(super) struct Newcomers {

@@ -1,6 +1,9 @@
 //! Takes every statement, typed or clicked, to the real cluster or the simulated run, and passes what it changed to
 //! the guide, the autosave, the console and the lesson.
 
+use crate::features::branches;
+use crate::features::branches::apply::{self, Fork, RunChange, refuse};
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::line::LineContent;
 use crate::features::commands::{Outcome, queue};
 use crate::features::demo;
@@ -18,9 +21,6 @@ use crate::model::policy::{Delivery, Refusal};
 use crate::model::run::Run;
 use crate::recording::{Author, CommandLine};
 use crate::sim::statement::{Party, Statement};
-use crate::timeline::apply::{self, Fork, RunChange, refuse};
-use crate::timeline::branches;
-use crate::timeline::branches::state::BranchAction;
 use crate::timeline::segment::SegmentKind;
 use crate::words::language::{name_rule, phrase};
 

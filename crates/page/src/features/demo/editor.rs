@@ -3,6 +3,8 @@
 mod insertion;
 
 use crate::base::clock;
+use crate::features::branches;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::{command, mistakes};
 use crate::features::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
 use crate::features::demo::state::{Backdrop, DemoAction, Draft, Mark, hash_last_line};
@@ -20,8 +22,6 @@ use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::statement::Statement;
-use crate::timeline::branches;
-use crate::timeline::branches::state::BranchAction;
 use crate::words::join_sentences;
 use crate::words::language::phrase;
 

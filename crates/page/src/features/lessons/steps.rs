@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
+use crate::features::branches::state::{BranchAction, UndoStep};
 use crate::features::lessons::course::{Achievement, Course, VERIFY_FRAGMENT};
 use crate::features::lessons::data;
 use crate::features::lessons::link::Link;
@@ -30,7 +31,6 @@ use crate::model::run::Run;
 use crate::recording::Player;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::story::turning::stops::{Position, moment_of};
-use crate::timeline::branches::state::{BranchAction, UndoStep};
 use crate::timeline::playback::Pause;
 use crate::timeline::segment::Segment;
 use crate::words::language::phrase;

@@ -1,5 +1,6 @@
 //! Starts a new run from the present logs, after the user has changed some of them.
 
+use crate::features::branches::state::BranchAction;
 use crate::features::log_editor::state::StartingLogs;
 use crate::features::runs::autosave;
 use crate::features::runs::state::show_name;
@@ -16,7 +17,6 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
 use crate::store::decode_command;
 use crate::story::sides::is_gone;
-use crate::timeline::branches::state::BranchAction;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 

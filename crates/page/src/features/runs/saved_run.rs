@@ -4,6 +4,7 @@ pub mod unsent;
 
 use std::rc::Rc;
 
+use crate::features::branches::state::{Branch, Branches, unique_name};
 use crate::features::commands::queue::state::Queue;
 use crate::features::demo::state::hash_last_line;
 use crate::features::runs::state::{TextHash, hash_text};
@@ -12,7 +13,6 @@ use crate::recording::saved::{
     self, BranchEntry, LoadError, MARK_COMMENT, NO_ENDING_COMMENT, SavedBranch, SavedRun, WaitingCommand,
 };
 use crate::script::meanings::Meanings;
-use crate::timeline::branches::state::{Branch, Branches, unique_name};
 
 /// Returns the text that the browser's storage and a file hold.
 pub fn write(run: &Run) -> String {

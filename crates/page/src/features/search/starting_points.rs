@@ -4,6 +4,7 @@ use crate::base::paper_rules::VARIABLES;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
 use crate::features::be_a_server::state::PracticeAction;
+use crate::features::branches::state::BranchAction;
 use crate::features::compare::state::CompareAction;
 use crate::features::figure_2::find_library_tab;
 use crate::features::lessons::data::IndexEntry;
@@ -19,7 +20,6 @@ use crate::model::layout::LibraryTab;
 use crate::model::page::Page;
 use crate::script::presets::{LIKE_ETCD, PRESETS};
 use crate::sim::statement::Statement;
-use crate::timeline::branches::state::BranchAction;
 use crate::words::language::{Phrase, phrase, scenario_text};
 
 /// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use crate::features::branches::state::StepScope;
 use crate::features::commands::named_clients::NamedClients;
 use crate::features::commands::queue::state::Queue;
 use crate::features::commands::queue::state::WaitingId;
@@ -10,7 +11,6 @@ use crate::features::log_editor::state::LogEditor;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
-use crate::timeline::branches::state::StepScope;
 
 /// What the stage remembers besides the run.
 #[derive(Clone, Debug, Default, PartialEq)]

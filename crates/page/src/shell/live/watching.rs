@@ -2,6 +2,8 @@
 
 use std::mem::take;
 
+use crate::features::branches;
+use crate::features::branches::state::{BranchAction, UndoStep};
 use crate::features::real_servers::highlight;
 use crate::features::real_servers::state::{Connection, Loading, Tracking};
 use crate::features::real_servers::tracking::{is_of_this_cluster, shows_real_run};
@@ -18,8 +20,6 @@ use crate::shell::live::{report_difference, warn};
 use crate::shell::model::Model;
 use crate::shell::saving;
 use crate::sim::real::RealEvent;
-use crate::timeline::branches;
-use crate::timeline::branches::state::{BranchAction, UndoStep};
 use crate::timeline::playback::REAL_TIME;
 use crate::words::language::phrase;
 

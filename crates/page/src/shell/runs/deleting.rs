@@ -1,5 +1,6 @@
 //! Deletes runs in a way that can be undone. `features/runs/storage/deleted.rs` keeps them meanwhile.
 
+use crate::features::branches::undo::find_position;
 use crate::features::lecture::item::LectureEdit;
 use crate::features::runs::NewPace;
 use crate::features::runs::pending::{DeletedRun, Reopening, Request};
@@ -13,7 +14,6 @@ use crate::model::run::first_setup;
 use crate::shell::model::Model;
 use crate::shell::runs::start_new_run;
 use crate::shell::saving::schedule_save;
-use crate::timeline::branches::undo::find_position;
 use crate::words::language::phrase;
 
 pub fn delete(model: &mut Model, name: String) {

@@ -1,11 +1,13 @@
 //! Opens a text as a saved run or as a script. On an error the current run stays open.
 
 use crate::examples::EXAMPLES;
+use crate::features::branches::notes::open_story;
 use crate::features::commands::console::line::LineContent;
 use crate::features::lecture::state::Arrival;
 use crate::features::lessons::subject;
 use crate::features::runs::NewPace;
 use crate::features::runs::file_kind::FileKind;
+use crate::features::runs::loading;
 use crate::features::runs::saved_run;
 use crate::features::runs::state::{RunsAction, show_name};
 use crate::features::script;
@@ -28,8 +30,6 @@ use crate::shell::model::Model;
 use crate::shell::runs::open_free_play;
 use crate::shell::saving::{may_leave, schedule_save};
 use crate::shell::{scenarios, sharing};
-use crate::timeline::loading;
-use crate::timeline::notes::open_story;
 use crate::words::language::phrase;
 
 /// Reopens the run from the last visit, if there is one.

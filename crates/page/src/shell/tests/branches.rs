@@ -1,6 +1,7 @@
 //! Tests of branches, undo, comparisons, scrubbing and links.
 
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::compare::state::CompareAction;
 use crate::features::lecture::item::Item;
 use crate::features::runs::saved_run;
@@ -13,7 +14,6 @@ use crate::recording::link::Link;
 use crate::recording::saved::{LoadError, SavedBranch};
 use crate::recording::{Origin, Recording};
 use crate::sim::statement::Setup;
-use crate::timeline::branches::state::BranchAction;
 use crate::timeline::playback::Pace;
 
 fn fork(model: &mut Model, fork: BranchAction) {

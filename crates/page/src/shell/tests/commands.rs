@@ -6,6 +6,7 @@ use proptest::sample::select;
 
 use super::stage::enter;
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::answers;
 use crate::features::commands::transcript::state::Answer;
 use crate::features::events::kind::note_of;
@@ -16,7 +17,6 @@ use crate::model::msg::Msg;
 use crate::page_fixture;
 use crate::recording::Timed;
 use crate::story::{self, Action as Button};
-use crate::timeline::branches::state::BranchAction;
 
 const REQUESTS: &[&str] = &["SET x 1", "SET x 2", "INCR n", "GET x", "HSET h a:1", "c1: SET y 3"];
 const CHANGES: &[&str] = &["add S4", "remove S3", "transfer S2", "add S5 S6"];

@@ -4,6 +4,7 @@ use proptest::prelude::*;
 
 use super::stage::enter;
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::demo::editor;
 use crate::features::demo::state::{DemoAction, Draft};
 use crate::features::events::state::EventListAction;
@@ -14,7 +15,6 @@ use crate::page_fixture;
 use crate::recording::{Moment, Player, Recording};
 use crate::shell::storage;
 use crate::shell::tests::activities::memory_storage::MemoryStorage;
-use crate::timeline::branches::state::BranchAction;
 
 const SCRIPT: [&str; 9] = [
     "run 400ms",

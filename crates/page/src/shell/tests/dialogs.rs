@@ -8,6 +8,7 @@ use rand_pcg::Pcg32;
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::export::Form;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::answers;
 use crate::features::commands::console::edit::Edit;
 use crate::features::compare::state::CompareAction;
@@ -39,7 +40,6 @@ use crate::script::presets::PRESETS;
 use crate::script::settings::SETTINGS;
 use crate::sim::event::EventId;
 use crate::story::Action as Button;
-use crate::timeline::branches::state::BranchAction;
 
 const MESSAGES_PER_DIALOG: usize = 8;
 

@@ -1,6 +1,7 @@
 //! Tests of the event list and notes.
 
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::events::filter::Filter;
 use crate::features::events::kind::Kind;
 use crate::features::events::state::{EventListAction, ListedRow, RowPosition, ScanStatus};
@@ -10,7 +11,6 @@ use crate::raft::Term;
 use crate::raft::rules::Rule;
 use crate::recording::Player;
 use crate::sim::event::EventId;
-use crate::timeline::branches::state::BranchAction;
 use crate::words;
 
 /// Builds a run with a write and a crash, and opens the event list.

@@ -4,13 +4,13 @@ use std::cell::Cell;
 
 use super::{new_model, statements};
 use crate::diagram::Level;
+use crate::features::branches::state::BranchAction;
 use crate::features::compare::state::CompareAction;
 use crate::model::action::{Action, Command, HistoryAction, TimeAction};
 use crate::model::msg::Msg;
 use crate::raft::Time;
 use crate::shell::model::Model;
 use crate::shell::update::apply as update;
-use crate::timeline::branches::state::BranchAction;
 
 thread_local! {
     static CLOCK_MILLIS: Cell<f64> = const { Cell::new(0.0) };

@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::features::compare::state::CompareAction;
+use crate::features::runs::loading;
 use crate::model::action::{Action, SeekAction, TimeAction};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::recording::{Player, Recording};
 use crate::story::turning::stops::Position;
-use crate::timeline::loading;
 
 const NEXT: Action = Action::GoToStop(Direction::Onward);
 const BACK: Action = Action::GoToStop(Direction::Back);

@@ -7,13 +7,13 @@ use super::*;
 use crate::features::be_a_server::state::PracticeAction;
 use crate::features::guide::stops;
 use crate::features::pictures::find_fragment;
+use crate::features::runs::loading;
 use crate::model::action::{Action, Command, OpenAction};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::recording::{Player, Recording};
 use crate::shell::film::{self, FRAME_TIME, Film, Medium, Shot};
 use crate::shell::update::apply;
-use crate::timeline::loading;
 
 fn stories() -> [Model; 2] {
     [OpenAction::Scenario("split-brain"), OpenAction::Text { name: "Demo".into(), text: Ok(demo()) }].map(

@@ -3,12 +3,12 @@
 use super::stage::enter;
 use super::terminal::{enter_all, five_servers, items};
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::demo::state::{DemoAction, Draft};
 use crate::features::events::state::EventListAction;
 use crate::model::action::OpenAction;
 use crate::raft::Micros;
 use crate::recording::{Author, CommandLine, Timed};
-use crate::timeline::branches::state::BranchAction;
 
 fn last_act(model: &Model) -> &Timed {
     model.run().player.recording().acts.last().unwrap()

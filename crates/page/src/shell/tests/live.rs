@@ -3,6 +3,7 @@
 use super::{console_lines, new_model, statements, watch};
 use crate::base::direction::Direction;
 use crate::export::{self, Form};
+use crate::features::branches::state::BranchAction;
 use crate::features::real_servers::adapt_suggestion;
 use crate::features::real_servers::banner::{Banner, DisplayMode};
 use crate::features::real_servers::state::{LiveAction, LiveReport, OrderReply};
@@ -32,7 +33,6 @@ use crate::shell::update::apply as update;
 use crate::sim::statement::Statement;
 use crate::store::work;
 use crate::story::{self, Action as Button};
-use crate::timeline::branches::state::BranchAction;
 use crate::words;
 
 /// A page and its cluster. It does what the browser and the cluster's routes would do.

@@ -8,11 +8,11 @@ use super::commands::{copy, paused_cluster};
 use super::stage::{enter, press_menu, press_offer, replies};
 use super::*;
 use crate::facts::{self, ChangeState};
+use crate::features::branches::state::BranchAction;
 use crate::features::guide;
 use crate::model::action::Command;
 use crate::story;
 use crate::story::sides::sides;
-use crate::timeline::branches::state::BranchAction;
 
 /// Returns a paused cluster in which S1 was elected, after these lines were typed.
 fn after(servers: u16, lines: &str) -> Model {

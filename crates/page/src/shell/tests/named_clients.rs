@@ -1,11 +1,11 @@
 //! Tests that the page doesn't lend the name of a client that the visitor has named.
 
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::named_clients::NamedClients;
 use crate::model::action::Command;
 use crate::sim::statement::{ClientId, Statement};
 use crate::story::Action as Button;
-use crate::timeline::branches::state::BranchAction;
 
 /// Enters each line, and lets it be answered.
 fn enter(model: &mut Model, lines: &[&str]) {

@@ -3,12 +3,12 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::runs::saved_run;
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction};
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
 use crate::recording::{Bound, CORE, DigestTrail, Origin};
-use crate::timeline::branches::state::BranchAction;
 use crate::timeline::playback;
 
 /// Rewrites a saved run as if another version had recorded it with the digests in `trail`.

@@ -1,14 +1,14 @@
 //! Tests of running long scripts in batches.
 
 use super::*;
+use crate::features::branches::state::BranchAction;
+use crate::features::runs::loading;
 use crate::features::script;
 use crate::features::script::state::ScriptAction;
 use crate::model::action::{Command, OpenAction, TimeAction};
 use crate::model::msg::Msg;
 use crate::recording::Recording;
 use crate::script::Script;
-use crate::timeline::branches::state::BranchAction;
-use crate::timeline::loading;
 
 /// Builds a script that sends a request every millisecond, much faster than they are answered.
 fn long_script(asks: usize) -> String {

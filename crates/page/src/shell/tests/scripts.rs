@@ -8,6 +8,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use super::script_runner::{opened, opened_before_first_line, run_to_end};
 use super::stage::enter;
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::lessons::subject;
 use crate::features::runs::saved_run;
 use crate::features::runs::state::RunsAction;
@@ -22,7 +23,6 @@ use crate::model::msg::Msg;
 use crate::recording::Recording;
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, parse_lines};
-use crate::timeline::branches::state::BranchAction;
 
 /// The spellings of the manual, each as a text and its replacement.
 const SPELLINGS: [(&str, &str); 22] = [

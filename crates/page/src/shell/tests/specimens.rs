@@ -14,11 +14,11 @@ use std::path::Path;
 use serde_json::Value;
 
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::lessons::progress::Progress;
 use crate::model::action::OpenAction;
 use crate::page_fixture;
 use crate::recording::link::Link;
-use crate::timeline::branches::state::BranchAction;
 
 pub(super) fn specimen(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/specimens").join(name);

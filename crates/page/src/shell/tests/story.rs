@@ -4,6 +4,7 @@ use super::clicker::key;
 use super::*;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
+use crate::features::branches::state::BranchAction;
 use crate::features::compare::state::CompareAction;
 use crate::features::events::state::EventListAction;
 use crate::features::guide::stops::{self, heading};
@@ -19,7 +20,6 @@ use crate::model::keys::message_while_presenting;
 use crate::model::msg::Msg;
 use crate::model::press::{Focus, KeyPress};
 use crate::page_fixture;
-use crate::timeline::branches::state::BranchAction;
 
 const NEXT: Action = Action::GoToStop(Direction::Onward);
 const BACK: Action = Action::GoToStop(Direction::Back);

@@ -8,11 +8,11 @@ use proptest::prelude::*;
 use super::commands::{paste, paused_cluster};
 use super::stage::enter;
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::transcript::state::Content;
 use crate::features::commands::{answers, skip};
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;
-use crate::timeline::branches::state::BranchAction;
 use crate::words;
 
 fn enter_all(model: &mut Model, lines: &[&str]) {

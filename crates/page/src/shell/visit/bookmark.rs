@@ -4,10 +4,14 @@ use std::mem::take;
 use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
+use crate::features::branches;
+use crate::features::branches::notes::open_story;
+use crate::features::branches::state::BranchAction;
 use crate::features::compare;
 use crate::features::figure_2;
 use crate::features::history;
 use crate::features::log_editor;
+use crate::features::runs::loading;
 use crate::features::runs::state::{TextHash, hash_text};
 use crate::features::runs::{autosave, saved_run};
 use crate::features::script::state::{Cases, ScriptRunner};
@@ -32,10 +36,7 @@ use crate::shell::visit::{address, named_run};
 use crate::shell::{exercises, saving, sharing};
 use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::story::turning::stops::moment_of;
-use crate::timeline::branches::state::BranchAction;
-use crate::timeline::notes::open_story;
 use crate::timeline::playback::Pause;
-use crate::timeline::{branches, loading};
 
 /// Describes the open place. The bookmark still has the text of a saved run, for [`named_run::take_text`].
 #[inline(never)] // Keeps it out of the code that a first visit loads.

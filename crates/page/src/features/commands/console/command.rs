@@ -6,6 +6,7 @@ mod status;
 use std::mem::replace;
 
 use crate::base::clock;
+use crate::features::branches;
 use crate::features::commands::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::features::commands::console::{mistakes, pasting};
 use crate::features::commands::named_clients::mentions;
@@ -14,6 +15,7 @@ use crate::features::lessons;
 use crate::features::lessons::requests;
 use crate::features::log_editor::starting_logs;
 use crate::features::runs::autosave;
+use crate::features::runs::loading;
 use crate::features::screen;
 use crate::features::search;
 use crate::features::stage::state::{Help, Mistake, Stage};
@@ -32,7 +34,6 @@ use crate::script::{self, Error, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
 use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
-use crate::timeline::{branches, loading};
 use crate::words::language::phrase;
 
 /// Where a line of text comes from, which decides how it is run.

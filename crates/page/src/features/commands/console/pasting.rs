@@ -5,6 +5,8 @@ mod plan;
 
 use std::rc::Rc;
 
+use crate::features::branches::state::StepScope;
+use crate::features::branches::undo;
 use crate::features::commands::console::command::{
     self, Entrance, Failure, expects_refusal, page_commands, print_line,
 };
@@ -22,8 +24,6 @@ use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
 use crate::script::{Error, Line};
 use crate::store::text::cut;
-use crate::timeline::branches::state::StepScope;
-use crate::timeline::branches::undo;
 use crate::words::join_sentences;
 use crate::words::language::{Slot, phrase};
 

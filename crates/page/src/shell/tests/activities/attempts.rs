@@ -2,10 +2,10 @@
 
 use super::saving::{press_offer, type_line};
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::lessons::place::SolutionState;
 use crate::features::lessons::show;
 use crate::model::action::LeaveAction;
-use crate::timeline::branches::state::BranchAction;
 
 const CHALLENGE: &str = "#challenge=stop-the-service";
 const HOMEWORK: &str = "#homework=make-logs-differ,elect-s3";

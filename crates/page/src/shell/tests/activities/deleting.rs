@@ -2,6 +2,7 @@
 
 use super::saving::{drop_file, edit_lecture, notice, press_offer, tab_with_a_run, tell, type_line};
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::lecture::item::Item;
 use crate::features::lecture::state::LectureAction;
 use crate::features::log_editor::state::LogEditorAction;
@@ -10,7 +11,6 @@ use crate::features::runs::storage::Storage;
 use crate::model::action::{Action, OpenAction, PageAction, ToolAction};
 use crate::model::msg::Msg;
 use crate::shell::tests::stage::enter;
-use crate::timeline::branches::state::BranchAction;
 
 const UNDO_KEY: Action = Action::Branch(BranchAction::Undo);
 const UNDO_BUTTON: Action = Action::Runs(RunsAction::UndoDeletion);

@@ -1,10 +1,10 @@
 //! Tests what the browser's Back button closes, and which places are remembered.
 
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::panes::Pane;
-use crate::timeline::branches::state::BranchAction;
 
 fn run(tab: &mut Tab, line: &str) {
     tab.send(Command::Scripted(line.into()));

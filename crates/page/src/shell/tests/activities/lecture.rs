@@ -4,6 +4,7 @@ use super::saving::{edit_lecture, notice, type_line};
 use super::tab::Tab;
 use crate::base::direction::Direction::{self, Back, Onward};
 use crate::examples::EXAMPLES;
+use crate::features::branches::state::BranchAction;
 use crate::features::compare::state::{CompareAction, WhatIfAction};
 use crate::features::guide::stops::{self, heading};
 use crate::features::lecture::item::Item;
@@ -22,7 +23,6 @@ use crate::model::input::Input;
 use crate::model::reply::Reply;
 use crate::shell::lecture::playing;
 use crate::shell::tests::decide::link_to_story;
-use crate::timeline::branches::state::BranchAction;
 
 const SPECIMEN: &str = include_str!("../../../../../../tests/specimens/playlist-2.txt");
 /// The positions of the specimen's items that this release knows.

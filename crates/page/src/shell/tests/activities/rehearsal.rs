@@ -3,6 +3,7 @@
 use super::lecture::{make_link, press_until};
 use super::saving::{edit_lecture, notice, tell, type_line};
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::demo::state::DemoAction;
 use crate::features::lecture::item::Item;
 use crate::features::lecture::state::LectureAction;
@@ -13,7 +14,6 @@ use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, 
 use crate::model::input::Input;
 use crate::recording::saved;
 use crate::shell::tests::stage::enter;
-use crate::timeline::branches::state::BranchAction;
 
 fn record(lines: &[&str]) -> Tab {
     let mut tab = Tab::open("");

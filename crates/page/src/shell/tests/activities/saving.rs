@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::lecture::item::Item;
 use crate::features::lecture::state::{LectureAction, NamedRun};
 use crate::features::lessons::progress::FILE_HEADER;
@@ -15,7 +16,6 @@ use crate::model::msg::Msg;
 use crate::shell::course::progress_file;
 use crate::shell::storage;
 use crate::shell::tests::lecture_link::pack_first_format;
-use crate::timeline::branches::state::BranchAction;
 
 const SPECIMEN: &str = include_str!("../../../../../../tests/specimens/backup-1.txt");
 

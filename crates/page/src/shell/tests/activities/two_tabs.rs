@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::saving::{edit_lecture, solve, tell, type_line};
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::lecture::item::Item;
 use crate::features::lecture::state::LectureAction;
 use crate::features::lessons::progress::Progress;
@@ -17,7 +18,6 @@ use crate::long_runs::sized;
 use crate::model::action::{OpenAction, SeekAction};
 use crate::model::input::Input;
 use crate::recording::{Recording, saved};
-use crate::timeline::branches::state::BranchAction;
 use crate::words::language::phrase;
 use lectures::LectureAct;
 

@@ -2,6 +2,7 @@
 
 use super::saving::drop_file;
 use super::*;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::queue::state::Queue;
 use crate::features::share::state::LinkOption;
@@ -10,7 +11,6 @@ use crate::model::action::{Command, SeekAction};
 use crate::recording::Recording;
 use crate::recording::link::locks::Lock;
 use crate::story::Action;
-use crate::timeline::branches::state::BranchAction;
 
 const LINES: [&str; 12] = [
     "set x 1",

@@ -2,6 +2,8 @@
 //! and are not recorded.
 
 use crate::base::selection::Selection;
+use crate::features::branches;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::command::{Entrance, status};
 use crate::features::commands::console::line::{CommandReply, Unrecorded};
 use crate::features::commands::console::spelling::read_isolated_server;
@@ -20,8 +22,6 @@ use crate::raft::ServerId;
 use crate::recording::timeline::Category;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
-use crate::timeline::branches;
-use crate::timeline::branches::state::BranchAction;
 use crate::timeline::places::{self, Destination};
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;

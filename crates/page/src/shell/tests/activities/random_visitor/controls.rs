@@ -9,6 +9,7 @@ use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::facts::{self, TimeLeft};
 use crate::features::be_a_server::state::PracticeAction;
+use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::skip;
 use crate::features::events::state::EventListAction;
@@ -41,7 +42,6 @@ use crate::recording::link::locks::Lock;
 use crate::shell::model::Model;
 use crate::story;
 use crate::story::data::{Data, Sight};
-use crate::timeline::branches::state::BranchAction;
 
 const CLASS: &str = include_str!("../../../../../../../tests/specimens/hand-ins.txt");
 

@@ -1,5 +1,8 @@
 //! Applies a statement to the simulated run, and returns what it changed.
 
+use crate::features::branches;
+use crate::features::branches::notes;
+use crate::features::branches::state::{StepScope, UndoStep};
 use crate::features::commands::console::line::{Position, Unrecorded};
 use crate::features::commands::console::spelling;
 use crate::features::story::notes::{are_told, find_story_to_keep, is_item_without_captions};
@@ -12,9 +15,7 @@ use crate::recording::Turn;
 use crate::sim::event::EventId;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::Statement;
-use crate::timeline::branches::state::{StepScope, UndoStep};
 use crate::timeline::last_statement::last_event_id;
-use crate::timeline::{branches, notes};
 
 /// What a statement changed in the run.
 pub struct RunChange {

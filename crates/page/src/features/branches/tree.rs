@@ -1,9 +1,9 @@
 //! The parent and child relations between branches.
 
+use crate::features::branches::state::{Branch, Branches};
 use crate::raft::Time;
 use crate::recording::{Recording, Timed};
 use crate::sim::statement::Statement;
-use crate::timeline::branches::state::{Branch, Branches};
 
 impl Branches {
     /// Returns the branches in depth-first order, each with its depth.

@@ -1,6 +1,8 @@
 //! The user's notes. They are stored in the recording but do not change what happens after them.
 
 use crate::base::selection::Selection;
+use crate::features::branches;
+use crate::features::branches::state::BranchAction;
 use crate::features::story::notes::find_story;
 use crate::model::activity::Role;
 use crate::model::context::Context;
@@ -8,8 +10,6 @@ use crate::model::run::Run;
 use crate::recording::Moment;
 use crate::sim::event::EventId;
 use crate::sim::statement::Refused;
-use crate::timeline::branches;
-use crate::timeline::branches::state::BranchAction;
 use crate::timeline::caption::CaptionState;
 use crate::timeline::playback::Pause;
 

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use crate::features::branches::state::{Branch, Branches, MAX_UNDO_STEPS, StepScope, UndoStep};
 use crate::features::commands::console::line::LineContent;
 use crate::features::lessons::place::SolutionState;
 use crate::features::lessons::state::LessonAction;
@@ -16,7 +17,6 @@ use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::recording::Recording;
 use crate::sim::statement::Statement;
-use crate::timeline::branches::state::{Branch, Branches, MAX_UNDO_STEPS, StepScope, UndoStep};
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 

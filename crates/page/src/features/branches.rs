@@ -3,17 +3,21 @@
 //! A branch is a recording and a playhead position. To open one, the player replays it from the last point
 //! that it shares with the current recording.
 
+pub mod apply;
+pub mod notes;
 pub mod state;
 pub mod tree;
 pub mod undo;
 
 use std::rc::Rc;
 
-pub(crate) use crate::timeline::branches::undo::{discard_step, push_step, record_playhead, replace_run};
+pub(crate) use crate::features::branches::undo::{discard_step, push_step, record_playhead, replace_run};
 
 use crate::base::clock;
 use crate::chart::words::name_choice;
 use crate::facts;
+use crate::features::branches::state::{Branch, BranchAction, Branches, UndoStep, branch, unique_name};
+use crate::features::branches::undo::{load_state, redo, undo};
 use crate::features::commands::console::line::LineContent;
 use crate::features::commands::queue::state::Queue;
 use crate::features::compare::state::OtherRun;
@@ -24,8 +28,6 @@ use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::Statement;
-use crate::timeline::branches::state::{Branch, BranchAction, Branches, UndoStep, branch, unique_name};
-use crate::timeline::branches::undo::{load_state, redo, undo};
 use crate::words::language::phrase;
 
 /// Applies a user action to the branches.
