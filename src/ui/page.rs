@@ -169,7 +169,7 @@ impl Component for App {
             listeners.extend(browser::listen_to_other_tabs(&send));
         }
         let mut app = App {
-            ring: model.page().with_run().as_ref().map(RingFrame::of),
+            ring: model.page().run().map(|run| RingFrame::of(&run.timeline, model.page().surface.revision)),
             model,
             outer_regions: OuterRegions::default(),
             on_statement: send.reform(|it| Command::Pressed(it).into()),
@@ -202,7 +202,9 @@ impl Component for App {
         let mut changed = false;
         let msg = match call {
             // Yew postpones effects after a long update. If every frame were long, they would never run.
-            AppMsg::Frame(_) if self.is_rendering && self.run().is_some_and(Run::tracks_real_time) => {
+            AppMsg::Frame(_)
+                if self.is_rendering && self.run().is_some_and(|run| run.timeline.tracks_real_time()) =>
+            {
                 self.frames.wake(ctx);
                 return false;
             }
@@ -261,7 +263,7 @@ impl Component for App {
         changed |= self.draw_outer_regions(is_moving);
         self.request_frame(ctx);
         // During a job, the next frame may arrive before this render has finished.
-        if !changed || self.run().is_some_and(|run| run.job.is_some()) {
+        if !changed || self.run().is_some_and(|run| run.timeline.job().is_some()) {
             self.motion.move_to(self.display_time());
         }
         self.is_rendering |= changed;
@@ -347,7 +349,9 @@ impl App {
     fn tick(&self, passed: f64) -> Msg {
         match self.run().filter(|_| self.second_part_listener.is_some()) {
             // Approach the next event without reaching it, until the rest of the code has loaded.
-            Some(run) => Msg::Frame(passed.min((run.playback.until_next(&run.player) / 2.0).floor())),
+            Some(run) => Msg::Frame(
+                passed.min((run.timeline.playback().until_next(run.timeline.player()) / 2.0).floor()),
+            ),
             None => Msg::Frame(passed),
         }
     }
@@ -359,14 +363,19 @@ impl App {
             self.motion.set_newer_moment(None);
             return has_changed;
         };
-        let stays = is_moving && self.ring.as_ref().is_some_and(|ring| ring.may_stay(&page));
-        self.motion.set_newer_moment(stays.then(|| (page.run.frame.clone(), page.run.now)));
+        let timeline = &page.run.timeline;
+        let revision = page.surface.revision;
+        let stays = is_moving && self.ring.as_ref().is_some_and(|ring| ring.may_stay(timeline, revision));
+        self.motion.set_newer_moment(stays.then(|| (timeline.frame().clone(), timeline.now())));
         if stays {
             return false;
         }
-        let next = self.ring.as_ref().map_or_else(|| RingFrame::of(&page), |ring| ring.next(&page));
+        let next = self
+            .ring
+            .as_ref()
+            .map_or_else(|| RingFrame::of(timeline, revision), |ring| ring.next(timeline, revision));
         let before = self.ring.replace(next);
-        has_changed || before.is_none_or(|before| !Rc::ptr_eq(&before.frame, &page.run.frame))
+        has_changed || before.is_none_or(|before| !Rc::ptr_eq(&before.frame, timeline.frame()))
     }
 
     fn request_frame(&mut self, ctx: &Context<App>) {
@@ -381,7 +390,7 @@ impl App {
         if let Some(comparison) = self.model.page().comparison_shown() {
             return DisplayTime { now: comparison.at, ..DisplayTime::default() };
         }
-        let Some(Run { now, viewport, segment, player, .. }) = self.run() else {
+        let Some(Run { timeline, viewport, .. }) = self.run() else {
             return DisplayTime::default();
         };
         DisplayTime {
@@ -389,10 +398,10 @@ impl App {
                 .ring
                 .as_ref()
                 .filter(|_| self.motion.newer_moment().is_some())
-                .map_or(*now, |ring| ring.now),
+                .map_or(timeline.now(), |ring| ring.now),
             seen: viewport.offsets(),
             course: self.frames.clock,
-            travelling: segment.as_ref().and_then(|segment| segment.travelling(player)),
+            travelling: timeline.segment().and_then(|segment| segment.travelling(timeline.player())),
         }
     }
 
@@ -432,7 +441,7 @@ impl App {
         due.sort_by_key(|part| self.outer_regions.revisions[*part as usize]);
         // During a long seek, all three parts are out of date in every frame. Render two parts per frame then, or the
         // last part would never get its turn.
-        let is_on_its_way = page.run().is_some_and(|run| run.seek_goal().is_some());
+        let is_on_its_way = page.run().is_some_and(|run| run.timeline.seek_goal().is_some());
         due.truncate(match (in_parts, is_on_its_way) {
             (false, _) => 3,
             (true, true) => 2,
@@ -469,13 +478,15 @@ impl App {
     /// panels take longer than a frame to draw, and change faster than anybody can read.
     fn min_interval(&self, part: RegionGroup) -> f64 {
         let Some(run) = self.run() else { return 0.0 };
-        let is_real_time = run.min_visible_flight().0 > 0;
+        let is_real_time = run.timeline.min_visible_flight().0 > 0;
         match part {
-            RegionGroup::Logs if !cells::are_logs_long(&run.frame.cluster) => 0.0,
+            RegionGroup::Logs if !cells::are_logs_long(&run.timeline.frame().cluster) => 0.0,
             RegionGroup::Logs if run.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
-            RegionGroup::Logs if is_real_time && !run.frame.cluster.loads.is_empty() => LOGS_RENDER_INTERVAL,
+            RegionGroup::Logs if is_real_time && !run.timeline.frame().cluster.loads.is_empty() => {
+                LOGS_RENDER_INTERVAL
+            }
             RegionGroup::Logs | RegionGroup::Panels if is_real_time => {
-                REAL_TIME_RENDER_INTERVAL_MS + 2.0 * run.throttled_frame.last_delay() / 1_000.0
+                REAL_TIME_RENDER_INTERVAL_MS + 2.0 * run.timeline.throttled_frame().last_delay() / 1_000.0
             }
             RegionGroup::Logs | RegionGroup::Panels | RegionGroup::Timeline => 0.0,
         }

@@ -15,7 +15,8 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::ui::browser::document;
-use crate::ui::state::features::announcements::{Announcements, Line, to_sentence};
+use crate::ui::state::features::announcements::{Announcements, Line};
+use crate::ui::state::timeline::caption::to_sentence;
 use crate::words::join_sentences;
 
 /// CSS selector for the lines to announce. A `.row` holds only buttons.

@@ -40,7 +40,7 @@ pub(crate) fn save_as(run: &Run, send: Callback<Msg>) {
 
 /// Downloads the open run's client history as JSON.
 pub(crate) fn export_history(run: &Run) {
-    let history = run.player.checked().witness.history();
+    let history = run.timeline.player().checked().witness.history();
     let text = history::write([(Some(run.name.as_str()), history)]);
     files::download_text(&format!("{} history.json", run.name), &text);
 }

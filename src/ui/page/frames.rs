@@ -69,7 +69,7 @@ impl FrameScheduler {
     /// Schedules the next frame. `steady_rate` is the playback rate if it is slow and steady; `is_drawn` is false if a
     /// redraw is pending.
     pub fn schedule(&mut self, ctx: &Context<App>, page: &Page, steady_rate: Option<f64>, is_drawn: bool) {
-        self.update_clock(page.run().map_or(Time(0), |run| run.now), steady_rate);
+        self.update_clock(page.run().map_or(Time(0), |run| run.timeline.now()), steady_rate);
         if !page.needs_frames() {
             (self.next, self.played_until) = (None, None);
         } else if self.next.is_none() {
@@ -104,11 +104,11 @@ impl FrameScheduler {
     /// Returns the milliseconds until the next event or update of the timers.
     fn until_change(&self, run: &Run) -> f64 {
         self.clock.map_or(0.0, |clock| {
-            let until_step = (CLOCK_STEP - run.now.0 % CLOCK_STEP) as f64 / clock.rate;
+            let until_step = (CLOCK_STEP - run.timeline.now().0 % CLOCK_STEP) as f64 / clock.rate;
             // While the History is shown, don't wait for the next step of the clock: the page scrolls the History
             // itself in each frame, without the browser's animations.
             let until_step = if run.viewport.scene.is_some() { 0.0 } else { until_step };
-            until_step.max(MIN_INTERVAL).min(run.until_next() / 1_000.0)
+            until_step.max(MIN_INTERVAL).min(run.timeline.until_next() / 1_000.0)
         })
     }
 }

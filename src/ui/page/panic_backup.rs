@@ -47,11 +47,11 @@ pub fn install_hook() {
 /// Updates the backup from the model.
 pub fn refresh(run: &Run) {
     BACKUP.with_borrow_mut(|last| {
-        last.open.end = run.latest;
-        last.open.now = run.moment();
-        last.speed = run.playback.stop;
+        last.open.end = run.timeline.latest();
+        last.open.now = run.timeline.moment();
+        last.speed = run.timeline.playback().stop;
         last.queue.clone_from(&run.stage.queue);
-        let recording = run.player.recording();
+        let recording = run.timeline.player().recording();
         if last.name != run.name || !is_same(&last.open.recording, recording) {
             last.name.clone_from(&run.name);
             last.open.recording.clone_from(recording);
@@ -147,7 +147,7 @@ mod tests {
         let (_, text) = last_run();
         assert_eq!(
             saved_run::read(&text).expect("it can be opened").open.recording,
-            *model.run().player.recording()
+            *model.run().timeline.player().recording()
         );
     }
 }

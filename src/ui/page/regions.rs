@@ -55,12 +55,12 @@ pub(super) struct Story {
 
 impl App {
     fn moment(&self, run: &Run) -> Moment {
-        Moment(run.frame.clone())
+        Moment(run.timeline.frame().clone())
     }
 
     /// Returns whether a screen reader is about to hear an answer. It hears nothing about the way there.
     fn awaits_answer(&self, run: &Run) -> bool {
-        run.playback.playing && run.transcript.awaits_answer()
+        run.timeline.playback().playing && run.transcript.awaits_answer()
     }
 
     /// Returns the classes that `styles/frame.css` and `styles/grid.css` read, and those that only paint. `:has()` would restyle the page for
@@ -82,7 +82,8 @@ impl App {
             Some(Narrator::Puzzle) => "tells-puzzle",
             Some(Narrator::Case) => "tells-case",
         };
-        let servers = page.run().map_or(USUAL_ROWS, |run| seated_servers(&run.frame.cluster).count());
+        let servers =
+            page.run().map_or(USUAL_ROWS, |run| seated_servers(&run.timeline.frame().cluster).count());
         let subject = lessons::subject::of(page);
         let mut classes = choose_classes(&[
             ("app", true),
@@ -122,8 +123,8 @@ impl App {
 
     /// Returns the classes that depend on the run. `shows_data` says whether a step or a story is about the data.
     fn run_classes(&self, page: &RunPage, shows_data: bool) -> Classes {
-        let cluster = &page.run.frame.cluster;
-        let told = &page.run.throttled_frame.told;
+        let cluster = &page.run.timeline.frame().cluster;
+        let told = &page.run.timeline.throttled_frame().told;
         let is_refusal = told.at.is_some() && told.event.is_none();
         let is_broken = matches!(Alarm::of(page), Alarm::Since(_));
         let awaits_play = !page.is_asking() && guide::awaits_play(page.run);
@@ -135,13 +136,13 @@ impl App {
             ("hides-data", !shows_data && lessons::subject::is_data_empty(cluster, page.is_asking())),
             ("tells-harm", guide::is_about_harm(page)),
             ("needs-headline", is_refusal || is_broken || awaits_play || page.is_away()),
-            ("is-stepping", page.run.guide.shows_events),
+            ("is-stepping", page.run.timeline.shows_event()),
             ("guesses", page.run.inside.guesses_first),
             ("has-remark", has_remark),
             ("awaits-answer", self.awaits_answer(page.run)),
             ("awaits-play", awaits_play),
             ("is-modified", is_modified(cluster)),
-            ("hectic", page.run.min_visible_flight().0 > 0 && !cluster.loads.is_empty()),
+            ("hectic", page.run.timeline.min_visible_flight().0 > 0 && !cluster.loads.is_empty()),
         ])
     }
 
@@ -180,7 +181,7 @@ impl App {
 
     /// Draws the line under the headline, the action buttons and the guide.
     pub(super) fn story(&self, page: &RunPage) -> Story {
-        let (send, frame) = (&self.send, &page.run.frame);
+        let (send, frame) = (&self.send, page.run.timeline.frame());
         let narration = alarm::narrate(page);
         let narrator = page.layout().narrator;
         let (next, mut card) = guide::advise(page).map_or((None, None), |(next, card)| (Some(next), card));
@@ -188,7 +189,7 @@ impl App {
         line.update(page, &narration, card.as_ref());
         card.iter_mut().for_each(|card| card.is_your_turn &= line.invitation.is_new());
         // The tour goes on only when the line about this moment is there to be read.
-        let is_reading = line.is_overtaken && page.run.playback.playing;
+        let is_reading = line.is_overtaken && page.run.timeline.playback().playing;
         let next =
             next.filter(|_| !is_reading && !card.as_ref().is_some_and(|card| card.has_primary_button()));
         let mut offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(page, offer));
@@ -232,14 +233,14 @@ impl App {
         let (send, story) = (&self.send, &self.outer_regions.story);
         let quiet = page.is_asking()
             || self.awaits_answer(page.run)
-            || page.run.playback.is_scenario && page.run.playback.playing;
+            || page.run.timeline.playback().is_scenario && page.run.timeline.playback().playing;
         let suggestion =
             guide::suggestion(page.run).map(|leader| (leader, action_buttons::suggestion(leader, send)));
         let play = FreePlay {
             // The page's own write has no answer under the field, so its client stays and says what it did.
             omits_idle_clients: stage::is_free_play(page)
                 && !page.run.guide.has_only_auto_write
-                && !page.run.playback.is_scenario,
+                && !page.run.timeline.playback().is_scenario,
             omits_waiting_clients: false,
             text_size: page.visitor.text_size,
             is_small: page.surface.is_small,
@@ -259,8 +260,8 @@ impl App {
                     <>
                         <section class="now" aria-label={phrase!("stage.now").text()}>
                             if self.second_part_listener.is_none() {
-                                <Caption told={page.run.throttled_frame.told.clone()} headline={guide::shows_headline(page).then(|| story.headline.clone())}
-                                    troubled={story.is_troubled} {quiet} playing={page.run.playback.playing} send={send.clone()} />
+                                <Caption told={page.run.timeline.throttled_frame().told.clone()} headline={guide::shows_headline(page).then(|| story.headline.clone())}
+                                    troubled={story.is_troubled} {quiet} playing={page.run.timeline.playback().playing} send={send.clone()} />
                             }
                             { story.status.clone() }
                             if let Some(subject) = slide { { view::slide::footer::asides(page, subject, send) } }
@@ -269,10 +270,10 @@ impl App {
                             if page.run.viewport.scene.is_some() { { view::history::view(page, send) } } else if page.run.chart.scene.is_some() { { view::chart::view(page, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={ring.frame.clone()} now={ring.now} selection={page.run.selection} select={self.select.clone()}
-                                say={self.on_statement.clone()} reduced_motion={page.run.playback.reduced_motion} blink={page.run.min_visible_flight()} present={page.surface.is_presenting}
+                                say={self.on_statement.clone()} reduced_motion={page.run.timeline.playback().reduced_motion} blink={page.run.timeline.min_visible_flight()} present={page.surface.is_presenting}
                                 lost={ring.lost.clone()} parting={page.screen.parting} part={self.on_partition_edit.clone()} on_drag={self.on_message_drag.clone()}
                                 plain={!has_paper_words()} quiz={page.is_asking()} {suggestion}
-                                playing={page.run.playback.playing} upcoming={page.lesson().map(|lesson| requests::upcoming(lesson, &page.run.frame.cluster)).unwrap_or_default()}
+                                playing={page.run.timeline.playback().playing} upcoming={page.lesson().map(|lesson| requests::upcoming(lesson, &page.run.timeline.frame().cluster)).unwrap_or_default()}
                                 picked={answers::picked_servers(page)} pick={send.reform(|id| LessonAction::Sweep(id).into())}
                                 next_set={NextSetCommand::of(page)} deed={self.on_action.clone()} tallies={ring.tallies.clone()} emphasis={story.emphasis.clone()} />
                             </ContextProvider<FreePlay>>
@@ -294,12 +295,12 @@ impl App {
             quiz,
             notes: log_notes::of(page, &emphasis),
             emphasis,
-            has_commands: shows_commands(page) && page.run.frame.cluster.loads.is_empty(),
+            has_commands: shows_commands(page) && page.run.timeline.frame().cluster.loads.is_empty(),
             send: self.send.clone(),
         };
         let has_terms = lessons::subject::of(page).has_terms
             || page.role.is_mistake()
-            || notes::are_told(page) && is_modified(&page.run.frame.cluster);
+            || notes::are_told(page) && is_modified(&page.run.timeline.frame().cluster);
         let purpose = if has_terms
             || page.lesson().and_then(|lesson| lesson.step()).is_some()
             || notes::are_told(page)
@@ -312,10 +313,10 @@ impl App {
         match page.layout().picture {
             _ if page.comparison_shown().is_some() => Html::default(),
             Picture::Puzzle | Picture::Chart => Html::default(),
-            Picture::History => view::history::holdings::view(&page.run.frame, quiz),
+            Picture::History => view::history::holdings::view(page.run.timeline.frame(), quiz),
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-                    if page.lesson().is_some_and(|open| lessons::subject::folds_logs(open)) { { view::lessons::folded_logs::view(&page.run.frame.cluster, &self.send) } }
+                    if page.lesson().is_some_and(|open| lessons::subject::folds_logs(open)) { { view::lessons::folded_logs::view(&page.run.timeline.frame().cluster, &self.send) } }
                     <LogsForPurpose {logs} {purpose} {has_terms} run={page.run.name.clone()} />
                 </div>
             },

@@ -40,7 +40,7 @@ impl DemoLines {
     pub fn of(page: &RunPage, stops: &Stops<Action>, send: &Callback<Msg>) -> Option<DemoLines> {
         editor::is_offered(page).then(|| DemoLines {
             rows: editor::list_rows(page.run),
-            ending: stops.list.get(notes::in_run(&page.run.player).count()).cloned(),
+            ending: stops.list.get(notes::in_run(page.run.timeline.player()).count()).cloned(),
             draft: page.run.demo.draft.clone(),
             can_undo_and_redo: page.run.branches.can_undo_and_redo(),
             send: send.clone(),

@@ -28,7 +28,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let summary = record.summarize(range);
     let notable = list_notable(&record, range);
     let draw_request = |request: &Request| {
-        let text = words::describe_request(request, &page.run.frame.cluster);
+        let text = words::describe_request(request, &page.run.timeline.frame().cluster);
         html! { <li>{ button("link-button", &text, ChartAction::Pick(*request).into(), send) }</li> }
     };
     html! {
@@ -45,7 +45,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
                 <ul>{ for notable.iter().map(draw_request) }</ul>
             }
             <h3>{ phrase!("chart.servers").text() }</h3>
-            { table(&page.run.frame.figures.coarser(MAX_TABLE_ROWS)) }
+            { table(&page.run.timeline.frame().figures.coarser(MAX_TABLE_ROWS)) }
         </div>
     }
 }

@@ -12,7 +12,6 @@ use crate::ui::state::model::action::Action;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::{Page, RunPage};
-use crate::ui::state::model::run::Run;
 use crate::ui::view::guide::narration::Narration;
 use crate::ui::view::{lessons, pointed, puzzles, script, slide};
 use crate::words::language::phrase;
@@ -25,7 +24,7 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
         Some(Narrator::Notes) => page.with_run().map(|page| notes(&page, send)).unwrap_or_default(),
         Some(Narrator::Script) => script::view(
             page.run().and_then(|run| run.script.as_deref()),
-            page.run().is_some_and(Run::runs_script),
+            page.run().is_some_and(|run| run.timeline.runs_script()),
             send,
         ),
         Some(Narrator::Lesson) => lessons::view(page, action_buttons, send),
@@ -40,8 +39,8 @@ fn notes(page: &RunPage, send: &Callback<Msg>) -> Html {
     let (stops, sentence) = stops::of_notes(page);
     // A caption describes its own moment, so it fades while a scenario plays on to the next one.
     let is_past = page.unmodified_scenario().is_some()
-        && page.run.playback.playing
-        && page.run.playback.reading_time_left <= 0.0;
+        && page.run.timeline.playback().playing
+        && page.run.timeline.playback().reading_time_left <= 0.0;
     let title = is_slide(page)
         .then(|| slide::title(&stops.title, slide::name_rules_off(page).as_deref(), Html::default()));
     narrate(
@@ -65,7 +64,7 @@ fn describe_guess(page: &RunPage, send: &Callback<Msg>) -> Option<Html> {
     let title = slide::title(&stops.title, slide::name_rules_off(page).as_deref(), Html::default());
     Some(narrate(
         stops,
-        html! { <>{ title }<p class="note">{ pointed::text(&run.caption.told.text) }</p></> },
+        html! { <>{ title }<p class="note">{ pointed::text(&run.timeline.caption().told.text) }</p></> },
         send,
     ))
 }

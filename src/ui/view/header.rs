@@ -38,7 +38,7 @@ use crate::words::language::phrase;
 pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     let heading = heading::of(page);
     let faults = page.with_run().map(|page| faults::list(&page)).unwrap_or_default();
-    let cluster = page.run().map(|run| &run.frame.cluster);
+    let cluster = page.run().map(|run| &run.timeline.frame().cluster);
     let is_modified = cluster.is_some_and(is_modified);
     let unsaved = page.has_unsaved_work().then(|| page.name_unsaved_work());
     let can_be_item = heading.is_some() || page.run().is_some_and(notes::exist);

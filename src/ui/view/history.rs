@@ -67,10 +67,11 @@ impl PartialEq for SharedScene {
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let viewport = &page.run.viewport;
     let Some(scene) = viewport.scene.clone().map(SharedScene) else { return Html::default() };
-    let away =
-        viewport.offscreen_side().map(|side| (side, page.run.now.0 as f64 / page.run.latest.0.max(1) as f64));
+    let away = viewport
+        .offscreen_side()
+        .map(|side| (side, page.run.timeline.now().0 as f64 / page.run.timeline.latest().0.max(1) as f64));
     html! {
-        <Diagram {scene} reading={Moment(page.run.throttled_frame.frame.clone())} visible={(!page.run.playback.playing).then(|| viewport.visible())}
+        <Diagram {scene} reading={Moment(page.run.timeline.throttled_frame().frame.clone())} visible={(!page.run.timeline.playback().playing).then(|| viewport.visible())}
             {away} highlights={highlights::collect(page)} selection={page.run.selection} picked={answers::picked_servers(page)}
             is_quiz={page.is_asking()} is_embedded={page.surface.is_embedded} send={send.clone()} />
     }

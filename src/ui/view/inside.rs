@@ -43,11 +43,12 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let Some(close_up) = inside::current(page.run) else {
         return match page.run.selection {
             Some(_) => details(page.run.selection, page, send),
-            None => servers::view(&page.run.frame.cluster, page.is_asking(), send),
+            None => servers::view(&page.run.timeline.frame().cluster, page.is_asking(), send),
         };
     };
     let state = &page.run.inside;
-    let flight = state.valid_at.and_then(|it| page.run.frame.cluster.network.in_flight.get(&it.message?));
+    let flight =
+        state.valid_at.and_then(|it| page.run.timeline.frame().cluster.network.in_flight.get(&it.message?));
     let more = || {
         html! {
             <>
@@ -59,14 +60,14 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         }
     };
     let is_slide = shows_close_up(page);
-    let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < page.run.now);
+    let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < page.run.timeline.now());
     html! {
         <>
-            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!page.run.playback.playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
+            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!page.run.timeline.playback().playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
                 if is_slide {
-                    { slide::Decision { close_up, cluster: &page.run.frame.cluster, uncovered: state.uncovered, mistake: state.mistake, send }.view() }
+                    { slide::Decision { close_up, cluster: &page.run.timeline.frame().cluster, uncovered: state.uncovered, mistake: state.mistake, send }.view() }
                 } else {
-                <Decision close_up={close_up.clone()} moment={Moment(page.run.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+                <Decision close_up={close_up.clone()} moment={Moment(page.run.timeline.frame().clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
                 }
             </div>
             if let Some(flight) = flight.filter(|_| page.screen.section().is_none()) {
@@ -103,11 +104,11 @@ pub(crate) fn name_next(run: &Run, close_up: &CloseUp) -> Phrase {
 fn details(selection: Option<Selection>, page: &RunPage, send: &Callback<Msg>) -> Html {
     let portrait = match selection {
         Some(Selection::Server(id)) if !page.has_paper_words() && !page.is_asking() => {
-            Some(story::portrait(&page.run.frame.cluster, page.run.player.events(), id))
+            Some(story::portrait(&page.run.timeline.frame().cluster, page.run.timeline.player().events(), id))
         }
         Some(_) | None => None,
     };
-    html! { <Details moment={Moment(page.run.frame.clone())} operation_log={page.run.operation_log.clone()} {selection} {portrait} send={send.clone()} /> }
+    html! { <Details moment={Moment(page.run.timeline.frame().clone())} operation_log={page.run.timeline.operation_log().clone()} {selection} {portrait} send={send.clone()} /> }
 }
 
 #[derive(Properties)]

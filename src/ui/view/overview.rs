@@ -22,10 +22,11 @@ const WIDTH: f64 = 1_000.0;
 /// to time.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn view(run: &Run, send: &Callback<Msg>) -> Html {
-    let overview = Overview::draw(run.player.timeline(), (0.0, WIDTH), run.latest);
+    let overview = Overview::draw(run.timeline.player().timeline(), (0.0, WIDTH), run.timeline.latest());
     let (left, right) = overview.ends;
     let place = |at: f64| (left + at * overview.scale).min(right);
-    let seen = run.viewport.visible_events(&run.player).map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
+    let seen =
+        run.viewport.visible_events(run.timeline.player()).map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
     let released = send.reform(|_| Input::Dragging(false).into());
     let reign = |(place, (from, to, term)): (usize, &(f64, f64, Term))| {
         html! { <rect key={place} class={classes!("reign", hue(*term))} x={from.to_string()} y="4" width={(to - from).max(1.0).to_string()} height="8" /> }
@@ -34,7 +35,8 @@ pub fn view(run: &Run, send: &Callback<Msg>) -> Html {
         let d: String = marks.iter().map(|x| format!("M{x} 1v14")).collect();
         html! { <path {class} {d} /> }
     };
-    let (pressed, dragged) = (on_pointer(run.latest, send, false), on_pointer(run.latest, send, true));
+    let (pressed, dragged) =
+        (on_pointer(run.timeline.latest(), send, false), on_pointer(run.timeline.latest(), send, true));
     html! {
         <div class="overview">
             { slider(run, send) }
@@ -43,7 +45,7 @@ pub fn view(run: &Run, send: &Callback<Msg>) -> Html {
                 { marks("overview-fault", &overview.faults) }
                 { marks("overview-broken", &overview.violations) }
                 if let Some([from, to]) = seen { <rect class="overview-seen" x={from.to_string()} y="0.75" width={(to - from).max(4.0).to_string()} height="14.5" rx="3" /> }
-                <path class="overview-now" d={format!("M{:.1} 0v16", place(run.now.0 as f64))} />
+                <path class="overview-now" d={format!("M{:.1} 0v16", place(run.timeline.now().0 as f64))} />
             </svg>
         </div>
     }
@@ -57,10 +59,11 @@ fn slider(run: &Run, send: &Callback<Msg>) -> Html {
         ))
         .into()
     });
-    let description = format!("{}, {}", clock::seconds(run.now), run.throttled_frame.told.text);
+    let description =
+        format!("{}, {}", clock::seconds(run.timeline.now()), run.timeline.throttled_frame().told.text);
     html! {
-        <input type="range" aria-label={phrase!("history.moment").text()} min="0" max={(run.latest.0 / 1_000).to_string()} step="1"
-            value={(run.now.0 / 1_000).to_string()} aria-valuetext={description} {oninput} />
+        <input type="range" aria-label={phrase!("history.moment").text()} min="0" max={(run.timeline.latest().0 / 1_000).to_string()} step="1"
+            value={(run.timeline.now().0 / 1_000).to_string()} aria-valuetext={description} {oninput} />
     }
 }
 

@@ -41,7 +41,7 @@ pub(crate) fn view(
     send: &Callback<Msg>,
 ) -> Html {
     let SecondLine { topic, text, .. } = &shown.line;
-    let broken = page.run.frame.violations.first().map(|violation| violation.invariant);
+    let broken = page.run.timeline.frame().violations.first().map(|violation| violation.invariant);
     let is_alarm = *topic == Topic::BrokenGuarantee;
     let is_opening = card.is_none()
         && *topic == Topic::Health
@@ -59,7 +59,7 @@ pub(crate) fn view(
     html! {
         <div {class} data-announce={(*topic == Topic::Pause).then_some("")} data-spoken={describe_picture(page)}>
             <span class="out-of-sight">
-                if !page.lesson().is_some_and(|lesson| lesson.is_for_beginners()) { { rules_off(&page.run.frame.cluster) }{ " " } }
+                if !page.lesson().is_some_and(|lesson| lesson.is_for_beginners()) { { rules_off(&page.run.timeline.frame().cluster) }{ " " } }
                 if has_verdict { { &narration.verdict } }
             </span>
             <p class="second-line">
@@ -88,7 +88,7 @@ fn describe_picture(page: &RunPage) -> Option<String> {
     {
         return None;
     }
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let mut lines = if cluster.network.any_cut() { describe_sides(cluster) + "\n" } else { String::new() };
     if let Some(host) = cluster.leader().and_then(|id| cluster.machines[&id].host.as_ref()) {
         lines += &phrase!("summary.leads", s = host.server.id, term = host.server.current_term).to_string();
@@ -130,7 +130,7 @@ fn offers(page: &RunPage, card: Option<&Card>, invitation: Invitation, send: &Ca
     }
     match card {
         // A card's buttons act on the cluster, which would replace the rest of the run.
-        _ if page.run.now < page.run.latest => {}
+        _ if page.run.timeline.now() < page.run.timeline.latest() => {}
         Some(card) if invitation.is_shown() && offers.is_empty() => offers.extend([
             button(
                 if card.is_your_turn { "btn primary" } else { "btn" },

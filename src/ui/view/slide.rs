@@ -35,7 +35,7 @@ pub(crate) fn frame_classes(subject: SlideSubject) -> &'static str {
 
 /// Returns the words for the rules that are off; `None` if all are on. A lesson names only those that it may give away.
 pub(crate) fn name_rules_off(page: &Page) -> Option<String> {
-    let cluster = &page.run()?.frame.cluster;
+    let cluster = &page.run()?.timeline.frame().cluster;
     let rules: Vec<Rule> = match page.lesson() {
         Some(open) => options::list_rules(open, cluster)
             .into_iter()

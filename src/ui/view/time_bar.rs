@@ -43,7 +43,7 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
 /// Draws the controls of time, and with `may_caption` the button for a caption where the run can have one.
 fn playback(page: &RunPage, may_caption: bool, send: &Callback<Msg>) -> Html {
     let layout = page.layout();
-    let playback = &page.run.playback;
+    let playback = page.run.timeline.playback();
     let is_own_run = page.lesson().is_none() && !page.is_prepared() && page.services.live.is_none();
     let offers_caption = may_caption
         && !playback.playing
@@ -53,8 +53,8 @@ fn playback(page: &RunPage, may_caption: bool, send: &Callback<Msg>) -> Html {
     let shows_whole_run = !playback.playing || layout.picture.is_over_time() || page.surface.has_strip;
     html! {
         <>
-            <PlaybackButtons playing={playback.playing} is_seeking={page.run.is_seeking_far()} send={send.clone()} />
-            { clock_and_slowdown(page.run.now, page.run.pace(), (playback.stop, playback.slowdown()), send) }
+            <PlaybackButtons playing={playback.playing} is_seeking={page.run.timeline.is_seeking_far()} send={send.clone()} />
+            { clock_and_slowdown(page.run.timeline.now(), page.run.timeline.pace(), (playback.stop, playback.slowdown()), send) }
             if shows_whole_run { { overview::view(page.run, send) } }
             if offers_caption { { caption_button(send) }{ demo::edit_button(page, send) } }
         </>

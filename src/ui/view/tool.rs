@@ -112,7 +112,7 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
 }
 
 fn content(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<Msg>) -> Html {
-    let moment = Moment(page.run.frame.clone());
+    let moment = Moment(page.run.timeline.frame().clone());
     match tool {
         Tool::Commands => unless_locked(Lock::Console, page.visitor.locks, commands(page, send)),
         Tool::Inside => inside::view(page, send),
@@ -125,7 +125,7 @@ fn content(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<
         }
         Tool::Figures => figures::view(page, send),
         Tool::Branches => html! {
-            <div class="panel">{ branches::draw(&page.run.branches, page.visit.can_undo_and_redo(page.is_own()), page.run.player.recording().ever_broken(), send) }<p role="status">{ sentence(&page.run.comparison_error) }</p></div>
+            <div class="panel">{ branches::draw(&page.run.branches, page.visit.can_undo_and_redo(page.is_own()), page.run.timeline.player().recording().ever_broken(), send) }<p role="status">{ sentence(&page.run.comparison_error) }</p></div>
         },
         Tool::Editor => log_editor::view(page, send),
         Tool::Data => data::view(page, send),
@@ -143,7 +143,7 @@ fn commands(page: &RunPage, send: &Callback<Msg>) -> Html {
 
 /// Draws the answer to *Why?*, and under it the cluster's health.
 fn explanation(page: &RunPage, explanations: &[String], send: &Callback<Msg>) -> Html {
-    let frame = &page.run.frame;
+    let frame = page.run.timeline.frame();
     let answer = match page.run.explanation.as_deref() {
         Some(asked) => why::draw_long_answer(asked, page, send),
         None if page.is_asking() => {
@@ -168,12 +168,12 @@ fn events(page: &RunPage, send: &Callback<Msg>) -> Html {
     )];
     filters.extend(page.shows_history().then(|| tab(phrase!("tool.in_sight").text(), Section::InSight)));
     filters.push(tab(phrase!("rail.clients").text(), Section::Clients));
-    let moment = Moment(page.run.frame.clone());
+    let moment = Moment(page.run.timeline.frame().clone());
     html! {
         <>
             { tabs(filters, send) }
             if section == Some(Section::Clients) {
-                <Clients comparison={page.run.read_comparison.clone()} {moment} operation_log={page.run.operation_log.clone()} send={send.clone()} />
+                <Clients comparison={page.run.read_comparison.clone()} {moment} operation_log={page.run.timeline.operation_log().clone()} send={send.clone()} />
             } else if section == Some(Section::InSight) {
                 { history::tools::events_in_sight(page, send) }
             } else {

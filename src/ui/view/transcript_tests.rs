@@ -56,12 +56,12 @@ fn parse_server(name: &str) -> ServerId {
 }
 
 fn play(model: &mut Model, span: Micros) {
-    let end = model.run().now + span;
-    if !model.run().playback.playing {
+    let end = model.run().timeline.now() + span;
+    if !model.run().timeline.playback().playing {
         update(model, TimeAction::PlayOrPause);
     }
     for _ in 0..MAX_FRAMES {
-        if model.run().now >= end {
+        if model.run().timeline.now() >= end {
             update(model, TimeAction::PlayOrPause);
             return;
         }
@@ -77,9 +77,9 @@ fn press(model: &mut Model, button: &str) {
         "Heal" => Action::Command(Command::Button(Button::Heal)),
         "Do it" => Action::Command(Command::Remedy(
             story::reason(
-                &model.run().frame.cluster,
-                &model.run().frame.violations,
-                model.run().player.events(),
+                &model.run().timeline.frame().cluster,
+                &model.run().timeline.frame().violations,
+                model.run().timeline.player().events(),
             )
             .remedy,
         )),
@@ -92,7 +92,8 @@ fn press(model: &mut Model, button: &str) {
 /// Presses an item of a server's menu or, if no item is named, returns the menu as a view.
 fn use_menu(model: &mut Model, words: &str) -> Option<String> {
     let (server, label) = words.split_once(' ').unwrap_or((words, ""));
-    let mut items = action_list::of_server(&model.run().frame.cluster, parse_server(server)).into_iter();
+    let mut items =
+        action_list::of_server(&model.run().timeline.frame().cluster, parse_server(server)).into_iter();
     if label.is_empty() {
         return Some(views::section("menu", [Vec::from_iter(items.map(|item| item.label)).join(", ")]));
     }
@@ -107,7 +108,9 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("paste", text) => _ = update(model, Command::Typed(text.replace(" ⏎ ", "\n"))),
         ("press", button) => press(model, button),
         ("play", span) => play(model, parse_span(span)),
-        ("back", span) => _ = update(model, SeekAction::ToTime(Time(model.run().now.0 - parse_span(span).0))),
+        ("back", span) => {
+            _ = update(model, SeekAction::ToTime(Time(model.run().timeline.now().0 - parse_span(span).0)))
+        }
         ("reload", _) => {
             let left_open = Some(("Run".into(), saved_run::write(model.run())));
             *model = page_fixture::in_new_tab(StartupInput {
@@ -139,8 +142,16 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         }
         ("select", "message") => {
             model.with_run(|run, _, _| {
-                run.selection =
-                    run.frame.cluster.network.in_flight.keys().next().copied().map(Selection::Message)
+                run.selection = run
+                    .timeline
+                    .frame()
+                    .cluster
+                    .network
+                    .in_flight
+                    .keys()
+                    .next()
+                    .copied()
+                    .map(Selection::Message)
             });
             model.with_run(|run, role, cx| inside::sync(run, role, cx, None));
             return Some(views::close_up(model.run()));

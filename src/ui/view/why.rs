@@ -47,7 +47,7 @@ pub fn view(
 
 /// Draws the answer about one subject, with the repairs that the open activity allows.
 pub(crate) fn draw_long_answer(asked: &OpenExplanation, page: &RunPage, send: &Callback<Msg>) -> Html {
-    answer(asked, &page.run.frame.cluster, &|diagnosis| repairs::view(page, diagnosis, send), send)
+    answer(asked, &page.run.timeline.frame().cluster, &|diagnosis| repairs::view(page, diagnosis, send), send)
 }
 
 fn on_click(send: &Callback<Msg>, msg: ExplainAction) -> Callback<MouseEvent> {

@@ -1,5 +1,6 @@
 //! Chooses what a screen reader announces: each new line once, in reading order, after it has stopped changing.
 
+use crate::timeline::caption::to_sentence;
 use crate::words::join_sentences;
 
 /// The number of updates for which the data's verdict must stay the same. Most of its changes pass by themselves.
@@ -54,20 +55,6 @@ impl Announcements {
         sentences.dedup();
         join_sentences(sentences)
     }
-}
-
-/// Removes ticks and crosses, and adds a full stop so that the voice pauses. `None` if nothing is left.
-pub fn to_sentence(line: &str) -> Option<String> {
-    let words: Vec<&str> = line.split_whitespace().filter(|word| !["✓", "✕"].contains(word)).collect();
-    let last = words.last()?.chars().last()?;
-    let stop = if !last.is_alphanumeric() {
-        ""
-    } else if last < '\u{2e80}' {
-        "."
-    } else {
-        "。"
-    };
-    Some(words.join(" ") + stop)
 }
 
 #[cfg(test)]

@@ -58,12 +58,12 @@ pub(crate) fn fork_from(
     }
     let open = run.branches.open;
     save_branch(&mut run.branches, before, open);
-    let from = run.branches.parent_for(open, run.player.recording(), run.now);
+    let from = run.branches.parent_for(open, run.timeline.player().recording(), run.timeline.now());
     let old = run.branches.name().to_string();
     let id = find_free_id(&cx.page(run, role));
     let name = name_choice(statement).unwrap_or_else(|| statement.to_string());
     let name = unique_name(run.branches.all.iter(), &name);
-    let new = branch(before, id, name, Some((from, run.now)));
+    let new = branch(before, id, name, Some((from, run.timeline.now())));
     Rc::make_mut(&mut run.branches.all).push(new);
     run.branches.open = id;
     old
@@ -79,10 +79,10 @@ pub(crate) fn name_after_fault(run: &mut Run, fault: &Statement) {
 
 /// Returns the servers whose removal is under way at the playhead, and that the branch `before` switches off afterwards.
 fn list_leaving(run: &Run, before: &UndoStep) -> Vec<ServerId> {
-    let cluster = &run.player.checked().cluster;
+    let cluster = &run.timeline.player().checked().cluster;
     let is_under_way = |id: ServerId| facts::latest_removal(cluster, id).is_some_and(|it| it.state.is_open());
     let is_switched_off = |id: ServerId| {
-        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= run.now);
+        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= run.timeline.now());
         before.queue.reopened_at.is_some()
             || before.queue.leaving.contains(&id)
             || later.any(|act| act.statement == Statement::Kill(id))
@@ -140,7 +140,6 @@ fn replace_all(run: &mut Run, role: &Role, cx: &mut Context, all: Option<Vec<Bra
     let Some(all) = all else { return };
     push_step(run, role, cx);
     run.branches.all = Rc::new(all);
-    cx.save();
 }
 
 /// Returns the branches with one of them renamed; `None` if the name is empty or changes nothing.

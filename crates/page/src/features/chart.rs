@@ -19,6 +19,7 @@ use crate::model::page::{Page, RunPage};
 use crate::model::panes::Pane;
 use crate::model::run::Run;
 use crate::raft::{Micros, Time};
+use crate::recording::Moment;
 use crate::why::Subject;
 use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
@@ -37,7 +38,7 @@ impl Page<'_> {
     /// Returns whether the time bar has a button for the chart beside that for the History.
     pub fn offers_chart(&self) -> bool {
         self.lesson().is_none()
-            && self.run().is_some_and(|run| run.player.known_clients().has_had_load_or_schedule())
+            && self.run().is_some_and(|run| run.timeline.player().known_clients().has_had_load_or_schedule())
     }
 }
 
@@ -59,7 +60,7 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update_scene(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
-    let wall = wall.filter(|_| run.playback.playing);
+    let wall = wall.filter(|_| run.timeline.playback().playing);
     run.chart.age += wall.unwrap_or(MAX_SCENE_AGE);
     if cx.screen.tool() != Some(Tool::Why) {
         run.chart.picked = None;
@@ -67,18 +68,24 @@ fn update_scene(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>)
     let page = cx.page(run, role);
     let range = find_range(&page);
     let waiting_commands = run.stage.queue.len();
-    let frame = &run.throttled_frame.frame;
+    let frame = &run.timeline.throttled_frame().frame;
     let is_current = run.chart.scene.as_ref().is_some_and(|scene| {
         Rc::ptr_eq(&scene.frame, frame)
             && (scene.range, scene.picked, scene.waiting_commands)
                 == (range, run.chart.picked, waiting_commands)
-            && (scene.playhead == run.now || run.chart.age < MAX_SCENE_AGE)
+            && (scene.playhead == run.timeline.now() || run.chart.age < MAX_SCENE_AGE)
     });
     if !is_current {
         let record = collect_record(&page);
         let picked = run.chart.picked;
-        let scene =
-            ChartScene { record, range, picked, playhead: run.now, frame: frame.clone(), waiting_commands };
+        let scene = ChartScene {
+            record,
+            range,
+            picked,
+            playhead: run.timeline.now(),
+            frame: frame.clone(),
+            waiting_commands,
+        };
         run.chart.scene = Some(Rc::new(scene));
         run.chart.age = 0.0;
     }
@@ -87,11 +94,11 @@ fn update_scene(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>)
 /// Returns what the clients have seen as far as the run is known. In a story or a lesson that is only up to the playhead,
 /// because more would give the end away.
 pub fn collect_record(page: &RunPage) -> ClientRecord {
-    let player = &page.run.player;
+    let player = page.run.timeline.player();
     let (mut record, end) = match page.role {
-        Role::Story(_) | Role::Lesson(_) => (player.figures().clients().clone(), page.run.now),
+        Role::Story(_) | Role::Lesson(_) => (player.figures().clients().clone(), page.run.timeline.now()),
         Role::FreePlay | Role::Live => {
-            (player.known_clients().clone(), player.timeline().until().max(page.run.now))
+            (player.known_clients().clone(), player.timeline().until().max(page.run.timeline.now()))
         }
     };
     record.advance_to(end);
@@ -108,7 +115,7 @@ pub fn collect_record(page: &RunPage) -> ClientRecord {
 
 /// Returns the part of the chosen range that the open branch has reached; `None` for the whole run, or if there is no such part.
 pub fn find_range(page: &RunPage) -> Option<TimeRange> {
-    let whole = TimeRange::up_to(page.run.latest.max(page.run.now));
+    let whole = TimeRange::up_to(page.run.timeline.latest().max(page.run.timeline.now()));
     page.run.chart.range?.within(whole).filter(|range| range.from < range.to)
 }
 
@@ -116,7 +123,8 @@ pub fn find_range(page: &RunPage) -> Option<TimeRange> {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_bad_range(page: &RunPage) -> Option<Phrase> {
     let range = page.run.chart.range.filter(|_| find_range(page).is_none())?;
-    let end = words::format_seconds(page.run.latest.max(page.run.now), Micros::millis(1));
+    let end =
+        words::format_seconds(page.run.timeline.latest().max(page.run.timeline.now()), Micros::millis(1));
     Some(match range.from < range.to {
         true => phrase!("clients_chart.range.late", time = end),
         false => phrase!("clients_chart.range.reversed"),
@@ -134,16 +142,15 @@ pub fn update(run: &mut Run, role: &Role, cx: &mut Context, action: ChartAction)
 
 /// Goes to a moment of the chart, which may lie beyond the part of the run that its player has played.
 fn go_to(run: &mut Run, at: Time) {
-    run.seek(at);
-    run.finish_seek();
-    run.player.seek(at);
-    run.sync();
+    run.timeline.seek(at);
+    run.timeline.finish_seek();
+    run.timeline.move_to(Moment::end_of(at));
 }
 
 /// Goes to the moment at which an outage began, and opens *Why?* for the event that began it.
 fn explain_outage(run: &mut Run, cx: &mut Context, outage: Outage) {
     go_to(run, outage.time.from);
-    let events = run.player.events();
+    let events = run.timeline.player().events();
     let at_start = &events[events.partition_point(|event| event.at < outage.time.from)..];
     let Some(event) = at_start.iter().find(|event| Onset::of(event) == outage.onset).or(events.last()) else {
         return;
@@ -160,7 +167,7 @@ fn explain_outage(run: &mut Run, cx: &mut Context, outage: Outage) {
 fn explain_request(run: &mut Run, role: &Role, cx: &mut Context, request: Request) {
     let record = collect_record(&cx.page(run, role));
     go_to(run, request.time().to);
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let Some((id, sequence)) = request.call else {
         // No server knows of it yet. *Commands* says what it waits for.
         return cx.screen.open_tool(Tool::Commands);

@@ -29,8 +29,8 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::recording::{Author, CommandLine, Moment, Turn};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
+use crate::timeline;
 use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
-use crate::timeline::seek::is_present;
 use crate::words::language::phrase;
 
 /// The number of commands at the end of the queue that get a frame each during a jump in time.
@@ -131,8 +131,8 @@ pub(crate) fn execute(
 /// Gives a line's requests to another client if the visitor has named theirs, but not in this line.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn avoid_named_clients(run: &mut Run, line: &mut EnteredLine) {
-    let named = run.stage.named_clients.updated(&run.player);
-    let cluster = &run.player.checked().cluster;
+    let named = run.stage.named_clients.updated(run.timeline.player());
+    let cluster = &run.timeline.player().checked().cluster;
     let other = match line.author {
         // Typed requests keep their order by waiting at one client.
         Author::Typed => named.list_lendable(cluster).next(),
@@ -178,10 +178,10 @@ fn run_in_turn(
     line: EnteredLine,
 ) -> Result<Outcome, String> {
     let statement = line.statements[0].clone();
-    run.finish_seek();
+    run.timeline.finish_seek();
     // A new branch begins without waiting commands.
     let has_company = !apply::begins_branch(&cx.page(run, role));
-    if queue::is_due(&run.stage, &run.player.checked().cluster, &statement, has_company) {
+    if queue::is_due(&run.stage, &run.timeline.player().checked().cluster, &statement, has_company) {
         let outcome = run_now(run, role, cx, line, Manner::Managed, Wait::default())?;
         // The cluster hasn't settled as long as that lets another command go.
         while matches!(statement, Statement::Settle(_)) && release_due(run, role, cx) {
@@ -198,7 +198,7 @@ fn run_in_turn(
     }
     // `expect reply` must not take an earlier request's reply for that of a waiting one.
     let asker = run.last_statement.asker.filter(|_| queue::is_change(&statement));
-    run.last_statement = LastStatement { asker, ..LastStatement::since(&run.player) };
+    run.last_statement = LastStatement { asker, ..LastStatement::since(run.timeline.player()) };
     let waiting = CommandLine { text: line.text.clone(), ..CommandLine::by(line.author) };
     statements::enqueue(run, role, cx, &statement, waiting)
         .inspect_err(|why| list_unrecorded(run, line, CommandReply::Refused(why.clone())))
@@ -250,10 +250,10 @@ fn run_statement(
     manner: Manner,
     names_client: bool,
 ) -> Result<Outcome, String> {
-    let cluster = &run.player.checked().cluster;
+    let cluster = &run.timeline.player().checked().cluster;
     let is_managed = manner == Manner::Managed;
     let chooses_client = is_managed && !names_client;
-    run.stage.named_clients = run.stage.named_clients.updated(&run.player);
+    run.stage.named_clients = run.stage.named_clients.updated(run.timeline.player());
     if chooses_client {
         address_request(&mut statement, &run.stage, &run.stage.named_clients, cluster);
     }
@@ -268,9 +268,9 @@ fn run_statement(
     let newcomers =
         (is_managed && cluster.network.any_cut()).then(|| Newcomers::of(cluster, &statement)).flatten();
     run.last_statement =
-        LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
+        LastStatement { asker: run.last_statement.asker, ..LastStatement::since(run.timeline.player()) };
     let outcome = statements::apply(run, role, cx, statement, line)?;
-    run.stage.named_clients.add_latest(&run.player);
+    run.stage.named_clients.add_latest(run.timeline.player());
     newcomers.into_iter().for_each(|newcomers| newcomers.place(run, role, cx));
     run.stage.queue.leaving.extend(leaving);
     Ok(outcome)
@@ -279,12 +279,11 @@ fn run_statement(
 /// Runs a waiting command before its turn, at the end of its branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn send_now(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
-    if !is_present(run) {
-        let end = Moment::end_of(run.latest);
-        run.seek_towards(end);
-        run.sync();
+    if !run.timeline.is_present() {
+        let end = Moment::end_of(run.timeline.latest());
+        run.timeline.seek_towards(end);
     }
-    if is_present(run) && run.stage.queue.get(id).is_some() {
+    if run.timeline.is_present() && run.stage.queue.get(id).is_some() {
         branches::push_step(run, role, cx);
         release(run, role, cx, id);
         branches::record_playhead(run);
@@ -301,13 +300,12 @@ pub fn cancel(run: &mut Run, role: &Role, cx: &mut Context, id: WaitingId) {
     queue::withdraw_warning(&run.stage, &mut cx.screen.notice);
     run.stage.queue.remove(id, false);
     report_finished_paste(run);
-    cx.save();
 }
 
 /// Runs a waiting command.
 fn release(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
     if let Some(Waiting { statement, line, entered_at, .. }) = run.stage.queue.remove(id, true) {
-        let wait = Wait { waited: run.player.now().max(entered_at) - entered_at, turn: line.turn };
+        let wait = Wait { waited: run.timeline.player().now().max(entered_at) - entered_at, turn: line.turn };
         let line = EnteredLine { text: line.text, ..EnteredLine::of(statement, line.author) };
         continue_branch(run, role, cx, line, wait);
         report_finished_paste(run);
@@ -316,7 +314,7 @@ fn release(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
 
 /// Runs a line that the queue had. It belongs to the undo step and the branch in which it joined the queue.
 fn continue_branch(run: &mut Run, role: &mut Role, cx: &mut Context, line: EnteredLine, wait: Wait) {
-    run.sync();
+    run.timeline.finish_seek();
     let scope = std::mem::replace(&mut run.step_scope, StepScope::Releasing);
     // Nobody awaits the result, and *Commands* lists a refusal.
     _ = run_now(run, role, cx, line, Manner::Managed, wait);
@@ -349,12 +347,12 @@ pub(crate) fn address_request(
 
 /// Runs all waiting commands that are due, and switches off removed servers. Returns whether it ran a statement.
 pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
-    if run.stage.is_idle() || run.seek_goal().is_some() || !is_present(run) {
+    if run.stage.is_idle() || run.timeline.seek_goal().is_some() || !run.timeline.is_present() {
         return false;
     }
     let LastStatement { after, refused, .. } = run.last_statement.clone();
     let mut has_run = false;
-    while let Some(due) = queue::find_due(&mut run.stage, &run.player.checked().cluster) {
+    while let Some(due) = queue::find_due(&mut run.stage, &run.timeline.player().checked().cluster) {
         match due {
             queue::Due::Command(id) => release(run, role, cx, id),
             queue::Due::SwitchOff(server) => continue_branch(
@@ -375,48 +373,49 @@ pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> b
     has_run
 }
 
-/// Like `release_due`, for a caller that syncs the model with the player afterwards.
+/// Like `release_due`, during a [`timeline::jump`].
 ///
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
 pub(crate) fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let is_batched = run.stage.queue.len() > UNBATCHED_COMMANDS;
-    let hurried = run.is_batching;
-    run.is_batching |= is_batched;
+    let hurried = run.timeline.is_batching();
+    run.timeline.set_batching(hurried || is_batched);
     release_due(run, role, cx);
-    run.is_batching = hurried;
+    run.timeline.set_batching(hurried);
 }
 
-/// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due. The
-/// caller must then sync the model with the player.
+/// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due.
 pub(crate) fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time) {
-    if run.stage.is_idle() || run.seek_goal().is_some() {
+    if run.stage.is_idle() || run.timeline.seek_goal().is_some() {
         return;
     }
-    for _ in 0..MAX_STATEMENT_EVENTS {
-        if run.stage.is_idle() || !advance_towards(run, end) {
-            break;
+    timeline::jump(run, |run| {
+        for _ in 0..MAX_STATEMENT_EVENTS {
+            if run.stage.is_idle() || !advance_towards(run, end) {
+                break;
+            }
+            release_during_jump(run, role, cx);
         }
-        release_during_jump(run, role, cx);
-    }
+    });
 }
 
 /// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes
 /// by `end`.
 pub(crate) fn advance_towards(run: &mut Run, end: Time) -> bool {
-    let event = run.player.next_at().filter(|at| *at <= end);
-    let limit = order::find_next_limit(&run.stage, &run.player.checked().cluster);
+    let event = run.timeline.player().next_at().filter(|at| *at <= end);
+    let limit = order::find_next_limit(&run.stage, &run.timeline.player().checked().cluster);
     match limit.filter(|limit| *limit < event.unwrap_or(end)) {
         Some(limit) => {
-            run.player.run_to(limit);
+            run.timeline.play_until(limit);
             true
         }
-        None => event.is_some() && run.player.step(),
+        None => event.is_some() && run.timeline.play_event(),
     }
 }
 
 /// Keeps the headline and the short waits, which a statement from elsewhere ends.
 pub(crate) fn keep_watching(run: &mut Run) {
     run.guide.statement_event = None;
-    run.guide.shortens_waits = !run.is_in_lesson;
+    run.guide.shortens_waits = !run.timeline.is_in_lesson();
 }

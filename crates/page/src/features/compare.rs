@@ -70,7 +70,7 @@ fn begin(
         false => latest.max(last_statement + MIN_AFTERMATH),
     };
     let pending = PendingComparison {
-        comparer: Comparer::new(runs, until, run.player.bound()).map_err(|why| why.to_string())?,
+        comparer: Comparer::new(runs, until, run.timeline.player().bound()).map_err(|why| why.to_string())?,
         names: [own.name, second.name],
         queues: [own.queue, second.queue],
         other,
@@ -78,7 +78,7 @@ fn begin(
         until,
         bookmark,
     };
-    run.playback.pause(Pause::Waiting);
+    run.timeline.playback_mut().pause(Pause::Waiting);
     run.run_comparison = None;
     cx.screen.dialog = Some(Dialog::Comparison);
     play_slice(run, role, cx, Box::new(pending), MIN_FIRST_EVENTS);
@@ -88,7 +88,8 @@ fn begin(
 /// Does one frame's part of the comparison that is under way.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn run_slice(run: &mut Run, role: &Role, cx: &mut Context) {
-    if let Some(Job::Compare(pending)) = run.job.take() {
+    run.timeline.set_job(None);
+    if let Some(pending) = run.pending_comparison.take() {
         play_slice(run, role, cx, pending, EVENTS_PER_BATCH);
     }
 }
@@ -100,9 +101,12 @@ fn play_slice(
     mut pending: Box<PendingComparison>,
     min_events: u32,
 ) {
-    match job::play_slice(run.stopwatch, min_events, &mut |max| pending.comparer.advance(max)) {
+    match job::play_slice(run.timeline.stopwatch(), min_events, &mut |max| pending.comparer.advance(max)) {
         true => run.run_comparison = Some(Rc::new(finish(&cx.page(run, role), *pending))),
-        false => run.job = Some(Job::Compare(pending)),
+        false => {
+            run.timeline.set_job(Some(Job::Compare));
+            run.pending_comparison = Some(pending);
+        }
     }
 }
 
@@ -215,11 +219,11 @@ struct ComparedRun {
 
 fn find_branch(run: &Run, id: u32) -> Option<ComparedRun> {
     if id == run.branches.open {
-        let recording = run.player.recording().clone();
+        let recording = run.timeline.player().recording().clone();
         return Some(ComparedRun {
             name: run.branches.name().into(),
             recording,
-            latest: run.latest,
+            latest: run.timeline.latest(),
             queue: run.stage.queue.clone(),
         });
     }
@@ -242,12 +246,12 @@ fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, St
             restarts::make_runs(run, restart).map(Some)
         }
         OtherRun::Changed(line) => {
-            let own = run.player.recording();
+            let own = run.timeline.player().recording();
             let (changed, [own_title, title]) = with_change(own, line)?;
             let titled = |name, recording| ComparedRun {
                 name,
                 recording,
-                latest: run.latest,
+                latest: run.timeline.latest(),
                 queue: run.stage.queue.clone(),
             };
             Ok(Some([titled(own_title, own.clone()), titled(title, changed)]))
@@ -266,7 +270,7 @@ fn finish(page: &RunPage, pending: PendingComparison) -> RunComparison {
         }
     }
     let modified = players.each_ref().map(|player| broken_rules_label(player.recording()));
-    let at = comparison.first.as_ref().map_or(page.run.now, |first| first.at);
+    let at = comparison.first.as_ref().map_or(page.run.timeline.now(), |first| first.at);
     let is_of_restarts = matches!(&other, OtherRun::Changed(line) if restarts::parse(line).is_some());
     let mut both = RunComparison {
         names,

@@ -90,7 +90,7 @@ pub(crate) fn replace_run(
     // The marks come first, because loading the run also saves it.
     run.demo.marks = find_marks(&run.demo, take);
     undo::load_state(run, cx, &state);
-    run.demo.marks_revision = Some(run.player.edition());
+    run.demo.marks_revision = Some(run.timeline.player().edition());
     run.guide.extends_demo = false;
     notes::show_as_story(run, role, cx);
     branches::record_playhead(run);
@@ -105,13 +105,13 @@ pub(crate) fn moment_after(act: &Timed) -> Moment {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn adopt_what_if(run: &mut Run, role: &mut Role, cx: &mut Context, story: u32, left_at: Time) {
     let Some(branch) = run.branches.get(story).cloned() else { return };
-    let own = run.player.recording();
+    let own = run.timeline.player().recording();
     let shared = own.acts.iter().zip(branch.run.acts.iter()).take_while(|(own, other)| own == other).count();
     let later_count = branch.run.acts.len() - shared;
     if later_count == 0 {
         return close_what_if(&mut run.branches, story);
     }
-    let caption = run.player.executed_statement_count().checked_sub(1);
+    let caption = run.timeline.player().executed_statement_count().checked_sub(1);
     let before = Take::of_recording(&branch.run).filter(|_| branch.run.acts.len() <= MAX_EDITED_LINES);
     let joined = before.as_ref().zip(Take::of_recording(own)).and_then(|(before, mut take)| {
         let delay = take.player.now().max(left_at) - left_at;

@@ -36,12 +36,12 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, browse: EventLis
         EventListAction::Choose(event) => {
             why::update(run, role, cx, ExplainAction::Go(event));
             // The list stays open. The headline describes the event, and its *Why?* explains it.
-            run.guide.shows_events = true;
+            run.timeline.set_shows_event(true);
         }
         EventListAction::Note(text) => pause_and_add(run, role, cx, text.trim()),
         EventListAction::Forget(event) => notes::delete(run, role, cx, event),
         EventListAction::Write => {
-            run.pause_to_look();
+            run.timeline.pause_to_look();
             cx.screen.open_tool(Tool::Events);
             cx.effects.push(Effect::FocusNote);
         }
@@ -50,8 +50,13 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, browse: EventLis
 
 /// Pauses and adds a note at the playhead, in place of one that is exactly there. An empty note is a bookmark.
 fn pause_and_add(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
-    run.pause_to_look();
-    let here = run.player.events().last().filter(|event| event.at == run.now && note_of(event).is_some());
+    run.timeline.pause_to_look();
+    let here = run
+        .timeline
+        .player()
+        .events()
+        .last()
+        .filter(|event| event.at == run.timeline.now() && note_of(event).is_some());
     if let Some(event) = here.map(|event| event.id) {
         if text.is_empty() {
             return;
@@ -66,8 +71,10 @@ pub fn sync(run: &mut Run, cx: &mut Context) {
     if cx.screen.tool() != Some(Tool::Events) {
         return;
     }
-    let is_paused = !run.playback.is_advancing() && run.seek_goal().is_none() && !run.viewport.is_scrubbing();
-    if let Some(listing) = run.event_matches.sync(&run.player, &run.event_list.filter, is_paused) {
+    let is_paused = !run.timeline.playback().is_advancing()
+        && run.timeline.seek_goal().is_none()
+        && !run.viewport.is_scrubbing();
+    if let Some(listing) = run.event_matches.sync(run.timeline.player(), &run.event_list.filter, is_paused) {
         run.event_list = Rc::new(listing);
     }
 }

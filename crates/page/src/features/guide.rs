@@ -25,13 +25,14 @@ use crate::model::layout::{Narrator, Tool};
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::{ServerId, Time};
-use crate::recording::{Author, CommandLine, Player};
+use crate::recording::{Author, CommandLine};
 use crate::sim::event::Trigger;
 use crate::sim::statement::Statement;
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
-use crate::timeline::playback::{Pause, Playback};
+use crate::timeline::Timeline;
+use crate::timeline::playback::Pause;
 use crate::timeline::segment::is_note;
 use crate::words::language::phrase;
 
@@ -45,7 +46,7 @@ const MAX_FRAME_DURATION: f64 = 120_000.0;
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
 pub fn adapt_offer(page: &RunPage, offer: Offer) -> Offer {
     let offer = story::write_after(page.run.stage.queue.statements(), offer);
-    let mut offer = story::redirect_write(&page.run.frame.cluster, offer, page.run.stage.target);
+    let mut offer = story::redirect_write(&page.run.timeline.frame().cluster, offer, page.run.stage.target);
     if let Some(lesson) = page.lesson() {
         offer = fit_to_task(lesson, offer);
     }
@@ -64,8 +65,8 @@ pub fn explain(run: &mut Run, role: &mut Role, cx: &mut Context) {
     }
     run.explanation = None;
     cx.screen.open_tool(Tool::Why);
-    if !run.is_live() {
-        run.playback.pause(Pause::Why);
+    if !run.timeline.is_live() {
+        run.timeline.playback_mut().pause(Pause::Why);
     }
 }
 
@@ -74,22 +75,22 @@ pub(crate) fn apply_remedy(run: &mut Run, role: &mut Role, cx: &mut Context, sta
     cx.screen.dialog = None;
     cx.screen.close_if_open(Tool::Why);
     commands::press(run, role, cx, statements);
-    run.playback.resume();
+    run.timeline.playback_mut().resume();
 }
 
 /// Returns whether the user has paused and then done something that has no result until playback resumes.
 pub fn awaits_play(run: &Run) -> bool {
     let is_action =
         |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
-    let has_acted = run.now >= run.latest
-        && run.player.events().last().is_none_or(|event| is_action(&event.trigger))
-        && run.player.next_at().is_some();
-    run.playback.is_pause_chosen() && (has_acted || !run.stage.queue.is_empty())
+    let has_acted = run.timeline.now() >= run.timeline.latest()
+        && run.timeline.player().events().last().is_none_or(|event| is_action(&event.trigger))
+        && run.timeline.player().next_at().is_some();
+    run.timeline.playback().is_pause_chosen() && (has_acted || !run.stage.queue.is_empty())
 }
 
 /// Returns the tour's next step and the card about the user's last action; `None` where the page doesn't guide.
 pub fn advise(page: &RunPage) -> Option<(Step, Option<Card>)> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     if page.layout().narrator != Some(Narrator::Card) || cluster.rules.are_modified() {
         return None;
     }
@@ -100,7 +101,7 @@ pub fn advise(page: &RunPage) -> Option<(Step, Option<Card>)> {
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.
 pub fn card(page: &RunPage, next: &Suggestion) -> Option<Card> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     // A lesson's set-up isn't the learner's doing, and the card might answer its question.
     if page.lesson().is_some() && (page.run.guide.is_untouched() || page.is_asking()) {
         return None;
@@ -108,22 +109,26 @@ pub fn card(page: &RunPage, next: &Suggestion) -> Option<Card> {
     if cluster.is_replay() {
         return Some(Card::of(cluster, &LastAction::of_button(cluster, page.run.guide.tried.latest?), next));
     }
-    let acts = &page.run.player.recording().acts;
+    let acts = &page.run.timeline.player().recording().acts;
     // Neither the page's first write nor a story's script is the user's doing.
     let story = notes::find_what_if(page).and_then(|(branch, _)| page.run.branches.get(branch));
     let scripted =
         story.map(|story| story.run.acts.iter().zip(acts.iter()).take_while(|(a, b)| a == b).count());
     let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(page.run)));
-    let executed = first..page.run.player.executed_statement_count();
+    let executed = first..page.run.timeline.player().executed_statement_count();
     let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
     let statements: Vec<_> = latest.map(|act| (act.at, &act.statement)).collect();
-    Some(Card::of(cluster, &LastAction::find(cluster, &statements, page.run.player.events())?, next))
+    Some(Card::of(
+        cluster,
+        &LastAction::find(cluster, &statements, page.run.timeline.player().events())?,
+        next,
+    ))
 }
 
 /// Returns whether the page made the run's first statement by itself. A recording doesn't say so, but the user is
 /// unlikely to begin with the same write.
 pub fn begins_with_idle_write(run: &Run) -> bool {
-    let acts = &run.player.recording().acts;
+    let acts = &run.timeline.player().recording().acts;
     let Some(first @ Statement::Ask { operation, .. }) = acts.get(0).map(|act| &act.statement) else {
         return false;
     };
@@ -136,44 +141,49 @@ pub fn suggestion(run: &Run) -> Option<ServerId> {
     run.guide
         .idle_time
         .filter(|idle| *idle >= IDLE_TIME_BEFORE_SUGGESTION)
-        .and_then(|_| run.frame.cluster.leader())
+        .and_then(|_| run.timeline.frame().cluster.leader())
 }
 
-/// Advances the guide by `wall` real microseconds. Returns whether it has added a statement that must be saved.
-pub fn tick(run: &mut Run, wall: f64) -> bool {
+/// Advances the guide by `wall` real microseconds. It runs during the jump in which playback has advanced.
+pub fn tick(run: &mut Run, wall: f64) {
     run.guide.idle_time = run.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
     if run.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
         && run.guide.writes_example
         && !run.guide.has_only_auto_write
-        && let Some(leader) = run.player.checked().cluster.leader()
+        && let Some(leader) = run.timeline.player().checked().cluster.leader()
     {
         run.guide.has_only_auto_write =
-            run.player.act_as(story::first_write(leader), CommandLine::by(Author::Page)).is_ok();
+            run.timeline.act(story::first_write(leader), CommandLine::by(Author::Page)).is_ok();
     }
-    run.guide.shortens_waits && !Rc::ptr_eq(&run.player.frame(), &run.frame) && shorten_waits(run)
+    if run.guide.shortens_waits && !Rc::ptr_eq(&run.timeline.player().frame(), run.timeline.frame()) {
+        shorten_waits(run);
+    }
 }
 
-/// Fast-forwards to an election, and lets a client give up on a dead server. Returns whether a client has given up.
-fn shorten_waits(run: &mut Run) -> bool {
-    let cluster = &run.player.checked().cluster;
+/// Fast-forwards to an election, and lets a client give up on a dead server.
+fn shorten_waits(run: &mut Run) {
+    let cluster = &run.timeline.player().checked().cluster;
     let scene = Scene::of(cluster);
     let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
-    run.playback.fast_forwards =
-        scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
+    let fast_forwards = scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
     // A statement at an earlier playhead position would replace the rest of the run.
-    let is_present = run.player.now() > run.latest;
-    story::prompt_retry(cluster).is_some_and(|timeout| {
-        is_present && run.player.act_as(timeout, CommandLine::by(Author::Page)).is_ok()
-    })
+    let is_present = run.timeline.player().now() > run.timeline.latest();
+    if let Some(timeout) = story::prompt_retry(cluster).filter(|_| is_present) {
+        _ = run.timeline.act(timeout, CommandLine::by(Author::Page));
+    }
+    run.timeline.playback_mut().fast_forwards = fast_forwards;
 }
 
 /// Updates what depends on the rest of the model, after each message.
-pub fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, is_connected: bool) {
+pub fn sync(guide: &Guide, timeline: &mut Timeline, is_connected: bool) {
     // Real servers don't pause. With them, a pause never counts as chosen, so that the next action resumes playback.
-    if is_connected && player.recording().is_real() {
-        playback.forget_choice();
+    if is_connected && timeline.player().recording().is_real() {
+        timeline.playback_mut().forget_choice();
     }
-    guide.shows_events &= !playback.playing;
+    if timeline.playback().playing {
+        timeline.set_shows_event(false);
+    }
+    let playback = timeline.playback_mut();
     playback.fast_forwards &= guide.shortens_waits;
     if !playback.is_scenario || !playback.playing {
         playback.reading_time_left = 0.0;
@@ -182,7 +192,7 @@ pub fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, is_conn
 
 /// Returns the sentence that describes the whole cluster.
 pub fn write_headline(page: &RunPage, narration: &Narration) -> String {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let alarm = Alarm::of(page);
     if page.is_asking() {
         phrase!("story.question").to_string()
@@ -199,8 +209,8 @@ pub fn write_headline(page: &RunPage, narration: &Narration) -> String {
 /// visitor has chosen the paper's words.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_harm(page: &RunPage) -> Option<String> {
-    let frame = &page.run.frame;
-    let events = page.run.player.events();
+    let frame = page.run.timeline.frame();
+    let events = page.run.timeline.player().events();
     if page.lesson().is_some_and(|lesson| lesson.is_lesson_for_beginners()) {
         return harm::describe_for_beginners(&frame.cluster, &frame.violations, events);
     }
@@ -214,11 +224,12 @@ pub fn is_about_harm(page: &RunPage) -> bool {
 
 /// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
 pub fn shows_headline(page: &RunPage) -> bool {
-    let shown = &page.run.throttled_frame.told;
+    let shown = &page.run.timeline.throttled_frame().told;
     let is_remark = shown.at.is_some() && shown.event.is_none();
     // The guide has the captions, so the headline doesn't repeat them.
     if page.lesson().is_none() && !is_remark && notes::are_told(page) {
-        return !page.run.guide.shows_events || page.run.player.events().last().is_some_and(is_note);
+        return !page.run.timeline.shows_event()
+            || page.run.timeline.player().events().last().is_some_and(is_note);
     }
     if page.surface.is_presenting && !is_remark && slide::has_caption_as_text(page) {
         return true;
@@ -227,12 +238,12 @@ pub fn shows_headline(page: &RunPage) -> bool {
     let alarm = Alarm::of(page);
     let has_loss = alarm.reports_loss(page.run) && !shown.broken;
     let is_old_harm = shown.broken && alarm == Alarm::Shrunk;
-    let keeps_harm = is_about_harm(page) && !shown.broken && !page.run.playback.playing;
+    let keeps_harm = is_about_harm(page) && !shown.broken && !page.run.timeline.playback().playing;
     if (page.lesson().is_some_and(|lesson| lesson.is_for_beginners())
         || has_loss
         || is_old_harm
         || keeps_harm)
-        && !page.run.guide.shows_events
+        && !page.run.timeline.shows_event()
     {
         return !is_remark;
     }
@@ -242,12 +253,12 @@ pub fn shows_headline(page: &RunPage) -> bool {
     });
     // With a rule off, the headline can say little, so it describes the events while the run plays.
     let is_expert = (page.lesson().is_some() && !is_untouched)
-        || page.run.frame.cluster.rules.are_modified() && page.run.playback.playing;
-    let is_latest =
-        page.run.playback.playing || shown.event == page.run.frame.event.as_ref().map(|event| event.id);
+        || page.run.timeline.frame().cluster.rules.are_modified() && page.run.timeline.playback().playing;
+    let is_latest = page.run.timeline.playback().playing
+        || shown.event == page.run.timeline.frame().event.as_ref().map(|event| event.id);
     let is_echo = shown.event.is_some() && shown.event == page.run.guide.statement_event && is_latest;
     let is_alarm = shown.broken && page.unmodified_scenario().is_none();
     // The sentence about an event might answer a lesson's question.
     (page.is_asking() && !is_remark)
-        || !(is_expert || page.run.guide.shows_events || is_remark || is_echo || is_alarm)
+        || !(is_expert || page.run.timeline.shows_event() || is_remark || is_echo || is_alarm)
 }

@@ -95,30 +95,39 @@ fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(viewport: &mut Viewport, page: &RunPage, wall: Option<f64>) {
-    let is_real_time = page.run.min_visible_flight().0 > 0;
-    let wall = wall.filter(|_| page.run.playback.is_advancing() && !page.run.playback.reduced_motion);
+    let is_real_time = page.run.timeline.min_visible_flight().0 > 0;
+    let wall = wall.filter(|_| {
+        page.run.timeline.playback().is_advancing() && !page.run.timeline.playback().reduced_motion
+    });
     // A slow device can't paint the diagram in every frame. During playback in real time, such a device moves the
     // diagram only when the page's texts are updated.
-    let moves_in_stills =
-        is_real_time && wall.is_some() && page.run.throttled_frame.last_delay() > SLOW_DEVICE_DELAY;
-    if moves_in_stills && viewport.is_made_for(&page.run.throttled_frame.frame) {
+    let moves_in_stills = is_real_time
+        && wall.is_some()
+        && page.run.timeline.throttled_frame().last_delay() > SLOW_DEVICE_DELAY;
+    if moves_in_stills && viewport.is_made_for(&page.run.timeline.throttled_frame().frame) {
         return;
     }
-    let given = page.run.player.recording().setup.given.iter();
+    let given = page.run.timeline.player().recording().setup.given.iter();
     let needs = Needs {
         given_entries: given.map(|it| it.log.iter().map(|run| run.times).sum()).max().unwrap_or(0),
         level: viewport.level,
         has_paper_words: page.has_paper_words(),
-        servers: page.run.player.timeline().lanes.len(),
+        servers: page.run.timeline.player().timeline().lanes.len(),
         is_presented: page.surface.is_presenting,
         has_data: lessons::subject::of(page).has_data,
     };
     let present = Present {
-        player: &page.run.player,
-        latest: page.run.latest,
-        frame: if is_real_time { &page.run.throttled_frame.frame } else { &page.run.frame },
+        player: page.run.timeline.player(),
+        latest: page.run.timeline.latest(),
+        frame: if is_real_time {
+            &page.run.timeline.throttled_frame().frame
+        } else {
+            page.run.timeline.frame()
+        },
         has_flights: !is_real_time,
-        is_hurried: page.run.playback.held || page.run.seek_goal().is_some() || page.run.runs_script(),
+        is_hurried: page.run.timeline.playback().held
+            || page.run.timeline.seek_goal().is_some()
+            || page.run.timeline.runs_script(),
         wall: wall.filter(|_| !moves_in_stills),
     };
     viewport.update(Room::of(viewport.size(), needs), &present);
@@ -132,17 +141,26 @@ fn update(viewport: &mut Viewport, page: &RunPage, wall: Option<f64>) {
 pub fn draw(page: &RunPage, is_whole: bool) -> Result<Drawing, String> {
     let mut viewport = page.run.viewport.clone();
     update(&mut viewport, page, None);
-    let visible = viewport.visible_events(&page.run.player).filter(|_| !is_whole);
+    let visible = viewport.visible_events(page.run.timeline.player()).filter(|_| !is_whole);
     let range = chart::find_range(page).filter(|_| !is_whole);
     let (events, widths) = match (range, visible) {
-        (Some(range), _) => (find_events(&page.run.player, range), WHOLE_RUN_WIDTHS.into()),
+        (Some(range), _) => (find_events(page.run.timeline.player(), range), WHOLE_RUN_WIDTHS.into()),
         (None, Some([(first, _), (last, _)])) => (first..=last, vec![(viewport.level, i32::MAX)]),
-        (None, None) => (EventId(0)..=page.run.player.timeline().last(), WHOLE_RUN_WIDTHS.into()),
+        (None, None) => (EventId(0)..=page.run.timeline.player().timeline().last(), WHOLE_RUN_WIDTHS.into()),
     };
-    match diagram::draw_events(&page.run.player, events, &widths, page.has_paper_words(), &Paint::print()) {
+    match diagram::draw_events(
+        page.run.timeline.player(),
+        events,
+        &widths,
+        page.has_paper_words(),
+        &Paint::print(),
+    ) {
         Ok(drawing) => Ok(drawing.into()),
         Err(_) if range.is_some() => Err(phrase!("picture.range_too_long").to_string()),
-        Err(_) => Err(phrase!("diagram.too_long", time = format_rounded_time(page.run.latest)).to_string()),
+        Err(_) => {
+            Err(phrase!("diagram.too_long", time = format_rounded_time(page.run.timeline.latest()))
+                .to_string())
+        }
     }
 }
 

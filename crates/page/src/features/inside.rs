@@ -38,8 +38,9 @@ pub fn open(run: &mut Run, screen: &mut Screen, server: ServerId) {
 /// Opens the tool at the last input that a server has handled, even if that was only a heartbeat.
 pub(crate) fn open_at_last_input(run: &mut Run, screen: &mut Screen, server: ServerId) {
     open(run, screen, server);
-    let last = run.player.events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
-    if let Some(close_up) = last.and_then(|event| CloseUp::of(&run.player, event.id, server)) {
+    let last =
+        run.timeline.player().events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
+    if let Some(close_up) = last.and_then(|event| CloseUp::of(run.timeline.player(), event.id, server)) {
         run.inside.shown = Some(Rc::new(close_up));
         run.inside.valid_at = Some(find_viewpoint(run));
     }
@@ -56,13 +57,13 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
 
 fn find_viewpoint(run: &Run) -> Viewpoint {
     let mut now = Viewpoint {
-        revision: run.player.edition(),
-        event: last_event_id(&run.player),
+        revision: run.timeline.player().edition(),
+        event: last_event_id(run.timeline.player()),
         server: run.selected_server().or(run.inside.server),
         message: None,
     };
     if let Some(Selection::Message(id)) = run.selection
-        && let Some(flight) = run.frame.cluster.network.in_flight.get(&id)
+        && let Some(flight) = run.timeline.frame().cluster.network.in_flight.get(&id)
         && let Party::Server(receiver) = flight.packet.to
     {
         now.server = Some(receiver);
@@ -75,15 +76,16 @@ fn find_viewpoint(run: &Run) -> Viewpoint {
 fn refresh(run: &mut Run, role: &Role, wall: Option<f64>) {
     let now = find_viewpoint(run);
     run.inside.age += wall.unwrap_or(0.0);
-    let is_hectic = run.min_visible_flight().0 > 0 || !run.frame.cluster.loads.is_empty();
-    let is_moving = wall.is_some() && (run.playback.playing && is_hectic || run.seek_goal().is_some());
+    let is_hectic = run.timeline.min_visible_flight().0 > 0 || !run.timeline.frame().cluster.loads.is_empty();
+    let is_moving = wall.is_some()
+        && (run.timeline.playback().playing && is_hectic || run.timeline.seek_goal().is_some());
     if run.inside.valid_at == Some(now)
         || is_moving && run.inside.valid_at.is_some() && run.inside.age < MIN_READING_TIME
     {
         return;
     }
-    let events = run.player.events();
-    let cluster = &run.player.checked().cluster;
+    let events = run.timeline.player().events();
+    let cluster = &run.timeline.player().checked().cluster;
     let Some(server) = now.server.filter(|id| cluster.machines.contains_key(id)) else {
         // With no server chosen, the tool shows all of them.
         run.inside =
@@ -105,8 +107,8 @@ fn refresh(run: &mut Run, role: &Role, wall: Option<f64>) {
     let inside = &mut run.inside;
     if latest.is_some() || unseen.is_none() {
         let shown = match now.message {
-            Some(message) => CloseUp::of_flight(&run.player, message),
-            None => event.and_then(|event| CloseUp::of(&run.player, event, server)),
+            Some(message) => CloseUp::of_flight(run.timeline.player(), message),
+            None => event.and_then(|event| CloseUp::of(run.timeline.player(), event, server)),
         };
         let shown = shown.or_else(|| CloseUp::at_rest(cluster, server));
         *inside =
@@ -149,8 +151,8 @@ pub fn update(run: &mut Run, cx: &mut Context, msg: InsideAction) {
         }
         InsideAction::SwitchGuessing => {
             run.inside.guesses_first ^= true;
-            if run.inside.guesses_first && run.playback.playing && !run.is_live() {
-                run.playback.pause(Pause::Waiting);
+            if run.inside.guesses_first && run.timeline.playback().playing && !run.timeline.is_live() {
+                run.timeline.playback_mut().pause(Pause::Waiting);
             }
             if run.inside.uncovered.take().is_some() {
                 run.inside.valid_at = None;
@@ -170,14 +172,14 @@ fn step(run: &mut Run, screen: &mut Screen, direction: Direction) {
         }
         (Direction::Onward, Some((_, event)), _) => visit(run, screen, server, event),
         (Direction::Onward, None, Some(message)) => follow(run, screen, message),
-        (Direction::Onward, None, None) => match decisions::find_next(&run.player, server) {
+        (Direction::Onward, None, None) => match decisions::find_next(run.timeline.player(), server) {
             Some(next) => approach(run, screen, server, next),
-            None => run.caption.remark(run.now, phrase!("inside.no_next", s = server).to_string()),
+            None => run.timeline.remark(phrase!("inside.no_next", s = server).to_string()),
         },
         (Direction::Back, Some((count @ 1.., _)), _) => run.inside.uncovered = Some(count - 1),
-        (Direction::Back, ..) => match find_previous(&run.player, &shown) {
+        (Direction::Back, ..) => match find_previous(run.timeline.player(), &shown) {
             Some(previous) => visit(run, screen, server, previous),
-            None => run.caption.remark(run.now, phrase!("inside.no_previous", s = server).to_string()),
+            None => run.timeline.remark(phrase!("inside.no_previous", s = server).to_string()),
         },
     }
 }
@@ -196,22 +198,26 @@ pub(crate) fn has_more_to_guess(run: &Run, direction: Direction) -> bool {
     match (direction, run.inside.uncovered) {
         (Direction::Onward, Some(_)) | (Direction::Back, Some(1..)) => true,
         (Direction::Onward, None) => {
-            find_viewpoint(run).message.is_some() || decisions::find_next(&run.player, shown.server).is_some()
+            find_viewpoint(run).message.is_some()
+                || decisions::find_next(run.timeline.player(), shown.server).is_some()
         }
-        (Direction::Back, _) => find_previous(&run.player, shown).is_some(),
+        (Direction::Back, _) => find_previous(run.timeline.player(), shown).is_some(),
     }
 }
 
 fn follow(run: &mut Run, screen: &mut Screen, message: MessageId) {
     let sent_in = run.inside.shown.as_ref().and_then(|it| it.event.as_ref()).map(|event| event.id);
-    let Some(end) = decisions::find_end(&run.player, sent_in.unwrap_or(last_event_id(&run.player)), message)
-    else {
-        return run.caption.remark(run.now, phrase!("inside.no_arrival").to_string());
+    let Some(end) = decisions::find_end(
+        run.timeline.player(),
+        sent_in.unwrap_or(last_event_id(run.timeline.player())),
+        message,
+    ) else {
+        return run.timeline.remark(phrase!("inside.no_arrival").to_string());
     };
     match decisions::find_actor(&end) {
         Some(receiver) => approach(run, screen, receiver, end.id),
         // The headline says that the message was lost, or waits at a paused server.
-        None => run.go_to_event_id(end.id),
+        None => run.timeline.go_to_event_id(end.id),
     }
 }
 
@@ -223,9 +229,10 @@ fn follow_waiting(run: &mut Run, screen: &mut Screen, position: usize) {
     let is_message = |it: &Packet| {
         it.from == shown.server.into() && it.to == (*to).into() && it.message() == Some(message)
     };
-    let since = shown.event.as_ref().map_or(last_event_id(&run.player), |event| event.id);
-    let Some(release) = decisions::find_release(&run.player, since, shown.server, &is_message) else {
-        return run.caption.remark(run.now, phrase!("inside.no_release", s = shown.server).to_string());
+    let since = shown.event.as_ref().map_or(last_event_id(run.timeline.player()), |event| event.id);
+    let Some(release) = decisions::find_release(run.timeline.player(), since, shown.server, &is_message)
+    else {
+        return run.timeline.remark(phrase!("inside.no_release", s = shown.server).to_string());
     };
     match release.sent().find(|packet| is_message(packet)) {
         Some(packet) => follow(run, screen, packet.id),
@@ -239,10 +246,11 @@ fn follow_waiting(run: &mut Run, screen: &mut Screen, position: usize) {
 pub(crate) fn stop_before_decision(run: &mut Run, screen: &mut Screen, seen: EventId) {
     let Some(server) = current(run).map(|shown| shown.server) else { return };
     let guessed = run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id));
-    let events = run.player.events();
+    let events = run.timeline.player().events();
     let mut new = events.partition_point(|event| event.id <= seen)..events.len();
-    let has_checks =
-        |event| run.player.observe(event, server).is_some_and(|it| CloseUp::from(it).count_answers() > 0);
+    let has_checks = |event| {
+        run.timeline.player().observe(event, server).is_some_and(|it| CloseUp::from(it).count_answers() > 0)
+    };
     let decision = new.find_map(|at| {
         let (event, _) = decisions::find_latest(&events[..=at], 1, Some(server))?;
         (Some(event) != guessed && has_checks(event)).then_some(event)
@@ -254,26 +262,29 @@ pub(crate) fn stop_before_decision(run: &mut Run, screen: &mut Screen, seen: Eve
 
 /// Goes to a decision. With *Guess first*, stops just before the decision, so that no other view gives its outcome away.
 fn approach(run: &mut Run, screen: &mut Screen, server: ServerId, event: EventId) {
-    let coming =
-        run.inside.guesses_first.then(|| run.player.observe(event, server)).flatten().map(CloseUp::from);
+    let coming = run
+        .inside
+        .guesses_first
+        .then(|| run.timeline.player().observe(event, server))
+        .flatten()
+        .map(CloseUp::from);
     let Some(coming) = coming.filter(|it| it.count_answers() > 0) else {
         return visit(run, screen, server, event);
     };
-    run.go_to_event_id(EventId(event.0 - 1));
+    run.timeline.go_to_event_id(EventId(event.0 - 1));
     // A timer must be seen to have run out. A message is easier to see on its way.
     if let (Some(Event { at, .. }), Cause::Input(_)) = (&coming.event, &coming.cause)
-        && *at > run.now
+        && *at > run.timeline.now()
     {
-        run.player.go_to(Moment { at: *at, after: Some(0) });
-        run.sync();
+        run.timeline.move_to(Moment { at: *at, after: Some(0) });
     }
     pin(run, screen, coming);
     run.inside.uncovered = Some(0);
 }
 
 fn visit(run: &mut Run, screen: &mut Screen, server: ServerId, event: EventId) {
-    if let Some(close_up) = CloseUp::of(&run.player, event, server) {
-        run.go_to_event_id(event);
+    if let Some(close_up) = CloseUp::of(run.timeline.player(), event, server) {
+        run.timeline.go_to_event_id(event);
         pin(run, screen, close_up);
     }
 }
@@ -282,7 +293,7 @@ fn visit(run: &mut Run, screen: &mut Screen, server: ServerId, event: EventId) {
 fn pin(run: &mut Run, screen: &mut Screen, close_up: CloseUp) {
     run.selection = Some(Selection::Server(close_up.server));
     screen.hides_menu = true;
-    run.guide.shows_events = true;
+    run.timeline.set_shows_event(true);
     let valid_at = Some(find_viewpoint(run));
     run.inside = Inside {
         server: run.inside.server,
@@ -297,7 +308,7 @@ fn pin(run: &mut Run, screen: &mut Screen, close_up: CloseUp) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn show_refusal(run: &mut Run, screen: &mut Screen, statement: &Statement) {
     if screen.tool() == Some(Tool::Inside)
-        && let Some(refusal) = run.player.observe_refusal(statement)
+        && let Some(refusal) = run.timeline.player().observe_refusal(statement)
     {
         pin(run, screen, refusal.into());
     }

@@ -18,7 +18,7 @@ use crate::words::language::{Phrase, phrase};
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open(run: &mut Run, cx: &mut Context) {
     cx.screen.dialog = None;
-    let logs = starting_logs::read(&run.frame.cluster);
+    let logs = starting_logs::read(&run.timeline.frame().cluster);
     let text = print(&logs.table);
     if run.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {
         run.stage.log_editor = Some(Rc::new(LogEditor { first_text: text.clone(), text, logs, error: None }));

@@ -66,8 +66,9 @@ const MIN_WIDTH: f64 = 480.0;
 impl Title {
     /// Returns the title for the current moment.
     pub fn of(run: &Run, link: Option<String>) -> Title {
-        let cluster = &run.frame.cluster;
-        let text = format!("{} · {} · {}", run.name, clock::seconds(run.now), words::state(cluster));
+        let cluster = &run.timeline.frame().cluster;
+        let text =
+            format!("{} · {} · {}", run.name, clock::seconds(run.timeline.now()), words::state(cluster));
         Title { text, modified: words::name_rules_off(cluster.rules), link }
     }
 

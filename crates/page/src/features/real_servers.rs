@@ -22,8 +22,8 @@ pub const FRAGMENT: &str = "#live";
 /// Replaces a suggestion that would leave the real servers for a simulation.
 pub(crate) fn adapt_suggestion(page: &RunPage, usual: Suggestion) -> Suggestion {
     let text = match usual.step {
-        _ if page.services.live.is_none() || !page.run.frame.cluster.is_replay() => return usual,
-        _ if !page.run.is_live() => phrase!("live.press_back").text(),
+        _ if page.services.live.is_none() || !page.run.timeline.frame().cluster.is_replay() => return usual,
+        _ if !page.run.timeline.is_live() => phrase!("live.press_back").text(),
         Step::Watch(_) | Step::Learn => phrase!("live.press_server").text(),
         Step::Act(_) | Step::Wait => return usual,
     };

@@ -117,13 +117,16 @@ pub fn sync(run: &mut Run, screen: &mut Screen) {
     if screen.tool() != Some(Tool::Why) {
         run.explanation = None;
         run.selection.take_if(|it| matches!(it, Selection::Event(_)));
-        run.playback.lift(Pause::Why);
+        run.timeline.playback_mut().lift(Pause::Why);
     }
     // A comparison that is being played and its dialog end together.
     let is_comparing = screen.dialog == Some(Dialog::Comparison);
-    match run.job {
-        Some(Job::Compare(_)) if !is_comparing => run.job = None,
-        Some(Job::Compare(_)) => {}
+    match run.timeline.job() {
+        Some(Job::Compare) if !is_comparing => {
+            run.timeline.set_job(None);
+            run.pending_comparison = None;
+        }
+        Some(Job::Compare) => {}
         _ => _ = screen.dialog.take_if(|_| is_comparing && run.run_comparison.is_none()),
     }
     if run.stage.log_editor.is_none() {
@@ -153,7 +156,7 @@ pub(crate) fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &s
     if screen.overlay() == Some(Overlay::Share) {
         screen.status = text;
     } else {
-        run.caption.refuse(run.now, &text);
+        run.timeline.refuse(&text);
     }
 }
 
@@ -172,9 +175,9 @@ pub(crate) fn report_copied_picture(screen: &mut Screen, name: &str) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn message_for_escape(page: &Page, focus: Focus) -> Action {
     let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.stage.mistake.is_some());
-    if page.run().is_some_and(|run| run.skip().is_some()) {
+    if page.run().is_some_and(|run| run.timeline.skip().is_some()) {
         Action::Time(TimeAction::StopSkip)
-    } else if page.run().is_some_and(Run::is_seeking_far) && page.screen.overlay().is_none() {
+    } else if page.run().is_some_and(|run| run.timeline.is_seeking_far()) && page.screen.overlay().is_none() {
         Action::Time(TimeAction::PlayOrPause)
     } else if page.screen.overlay().is_some() || is_typing || page.has_menu() || page.screen.parting {
         Action::Escape
@@ -223,8 +226,8 @@ pub(crate) fn go_to_console(role: &Role, cx: &mut Context) {
 pub(crate) fn watch_command(run: &mut Run, screen: &mut Screen) {
     commands::keep_watching(run);
     // A lesson controls playback itself, and counts every statement as an action.
-    if !run.is_in_lesson {
-        run.playback.resume();
+    if !run.timeline.is_in_lesson() {
+        run.timeline.playback_mut().resume();
         screen.close_if_open(Tool::Why);
         close_menu(screen, &mut run.selection);
     }

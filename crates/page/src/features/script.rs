@@ -24,7 +24,6 @@ use crate::model::run::Run;
 use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
-use crate::timeline::job::Job;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -44,11 +43,11 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAct
     let Some(script) = run.script.clone() else { return };
     match lines {
         ScriptAction::Close => {
-            stop(run, cx);
+            run.timeline.stop_script();
             run.script = None;
             run.script_progress = Rc::default();
         }
-        ScriptAction::Stop => stop(run, cx),
+        ScriptAction::Stop => run.timeline.stop_script(),
         ScriptAction::Case(place) => {
             let Some((cases, _)) = &script.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
@@ -60,7 +59,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAct
                 let _ = branches::replace_run(run, role, cx, |run, role, cx| open_case(run, role, cx, case));
             }
         }
-        ScriptAction::Next if run.seek_goal().is_some() => {} // Wait until the current seek has finished.
+        ScriptAction::Next if run.timeline.seek_goal().is_some() => {} // Wait until the current seek has finished.
         ScriptAction::Next => {
             line::run_next(run, role, cx);
             if run.script_progress.unfinished.is_some() {
@@ -111,7 +110,8 @@ fn spell_statement(sources: &[Source], at: usize) -> String {
 /// Opens the run as a story once the script has ended, if it has captions.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_story_at_end(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    let has_ended = run.script.as_ref().is_some_and(|script| script.next().is_none() && !run.runs_script());
+    let has_ended =
+        run.script.as_ref().is_some_and(|script| script.next().is_none() && !run.timeline.runs_script());
     let has_story = has_ended && notes::exist(run);
     let progress = Rc::make_mut(&mut run.script_progress);
     progress.opens_story = !has_ended;
@@ -131,7 +131,7 @@ pub(crate) fn open_case(
     script: ScriptRunner,
 ) -> Result<(), String> {
     loading::begin(run, role, cx, script.setup.clone()).map_err(|refused| refused.to_string())?;
-    run.playback.pause(Pause::Waiting);
+    run.timeline.playback_mut().pause(Pause::Waiting);
     // A script that only sets the cluster up has no lines to step through.
     if !script.lines.is_empty() || script.cases.is_some() || script.failed.is_some() {
         open_and_run(run, role, cx, script);
@@ -161,16 +161,8 @@ fn run_remaining(run: &mut Run, role: &mut Role, cx: &mut Context) {
 
 /// Lets the script go on in the next frames.
 fn start(run: &mut Run, stops_after_line: bool) {
-    run.job = Some(Job::Script { seek: run.seek_target() });
+    run.timeline.start_script();
     Rc::make_mut(&mut run.script_progress).stops_after_line = stops_after_line;
-}
-
-/// Stops the running script, if there is one.
-pub fn stop(run: &mut Run, cx: &mut Context) {
-    if run.runs_script() {
-        run.job = run.seek_target().map(Job::Seek);
-        cx.save();
-    }
 }
 
 /// Runs one frame's batch of lines.
@@ -180,21 +172,20 @@ pub(crate) fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let mut lines = 0;
     while lines < MAX_LINES_PER_FRAME
         && last_event_id(run).saturating_sub(first) < MAX_EVENTS_PER_FRAME
-        && run.runs_script()
-        && run.seek_goal().is_none()
+        && run.timeline.runs_script()
+        && run.timeline.seek_goal().is_none()
     {
         let left = run.script.as_ref().map_or(0, |script| script.lines.len() - script.lines_run);
-        run.is_batching = left > UNBATCHED_LINES;
+        run.timeline.set_batching(left > UNBATCHED_LINES);
         undo::end_step(run);
         if !line::run_next(run, role, cx)
             || run.script_progress.stops_after_line && run.script_progress.unfinished.is_none()
         {
-            stop(run, cx);
+            run.timeline.stop_script();
         }
         lines += 1;
     }
-    run.is_batching = false;
-    run.sync();
+    run.timeline.set_batching(false);
     if run.script_progress.opens_story {
         open_story_at_end(run, role, cx);
     }
@@ -202,5 +193,5 @@ pub(crate) fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
 
 /// Returns the id of the latest event.
 fn last_event_id(run: &Run) -> u64 {
-    run.player.events().last().map_or(0, |event| event.id.0)
+    run.timeline.player().events().last().map_or(0, |event| event.id.0)
 }

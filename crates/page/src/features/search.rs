@@ -6,6 +6,7 @@ pub mod fuzzy;
 mod glossary;
 pub mod items;
 pub mod links;
+mod places;
 mod schedule;
 pub mod starting_points;
 pub mod state;
@@ -21,7 +22,6 @@ use crate::model::action::{Action, PageAction, ToolAction};
 use crate::model::msg::Effect;
 use crate::model::page::Page;
 use crate::model::screen::{Dialog, Screen};
-use crate::timeline::places;
 
 const MAX_RESULTS: usize = 60;
 

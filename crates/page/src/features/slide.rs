@@ -94,10 +94,10 @@ pub fn shows_close_up(page: &RunPage) -> bool {
 /// Returns whether *Inside* rests at a decision that the stop or *Guess first* has chosen. For a server that the presenter
 /// has only selected, it is a tool beside the subject.
 fn has_decision(page: &RunPage) -> bool {
-    let Run { inside: state, selection, playback, .. } = page.run;
+    let Run { inside: state, selection, timeline, .. } = page.run;
     inside::current(page.run).is_some_and(|it| it.event.is_some() && it.count_answers() > 0)
         && (state.guesses_first || selection.is_none())
-        && !playback.playing
+        && !timeline.playback().playing
         && page.screen.section().is_none()
 }
 
@@ -125,9 +125,9 @@ fn choose_for_step(
     named: Subject,
     pointing: &Pointing,
 ) -> SlideSubject {
-    let cluster = &page.run.frame.cluster;
-    let segment = page.run.segment.as_ref().filter(|it| !it.is_over(&page.run.player));
-    let is_moving = segment.is_some() && !is_at_note(page.run) || page.run.guide.shows_events;
+    let cluster = &page.run.timeline.frame().cluster;
+    let segment = page.run.timeline.segment().filter(|it| !it.is_over(page.run.timeline.player()));
+    let is_moving = segment.is_some() && !is_at_note(page.run) || page.run.timeline.shows_event();
     let is_watched = is_moving && segment.is_none_or(|it| it.factors.len() >= MIN_WATCHED_EVENTS);
     let has_labels = lesson.step().and_then(|step| step.view.as_ref()).is_some_and(|it| it.labels.is_some());
     // The presenter acts on the ring, and may press its servers as an answer.
@@ -148,12 +148,13 @@ fn choose_for_step(
 }
 
 fn choose_for_story(page: &RunPage, named: Subject, pointing: &Pointing) -> SlideSubject {
-    let cluster = &page.run.frame.cluster;
-    let stop = notes::count_passed(&page.run.player, &page.run.guide);
-    let is_moving =
-        !is_at_note(page.run) && notes::find(page.run, Direction::Onward).is_some() && page.run.now.0 > 0;
+    let cluster = &page.run.timeline.frame().cluster;
+    let stop = notes::count_passed(page.run.timeline.player(), &page.run.guide);
+    let is_moving = !is_at_note(page.run)
+        && notes::find(page.run, Direction::Onward).is_some()
+        && page.run.timeline.now().0 > 0;
     // A presenter who steps through single events needs the ring, to see and press the messages.
-    let has_room_for_ring = !has_long_logs(cluster) || page.run.guide.shows_events;
+    let has_room_for_ring = !has_long_logs(cluster) || page.run.timeline.shows_event();
     if named.is_named {
         let wants_data = named.has_data && !is_data_empty(cluster, false);
         return combine(
@@ -193,19 +194,29 @@ fn points_at_logs(pointing: &Pointing) -> bool {
 
 /// Returns whether a client's latest request in the script is a read, whose answer depends on the data.
 fn has_read(run: &Run) -> bool {
-    let latest =
-        run.player.recording().acts.iter().rev().find(|act| matches!(act.statement, Statement::Ask { .. }));
+    let latest = run
+        .timeline
+        .player()
+        .recording()
+        .acts
+        .iter()
+        .rev()
+        .find(|act| matches!(act.statement, Statement::Ask { .. }));
     latest.is_some_and(|act| !subject::adds_entries(&act.statement))
 }
 
 /// Returns whether a slide has a harm to show.
 pub(super) fn has_harm(page: &RunPage) -> bool {
-    let frame = &page.run.frame;
+    let frame = page.run.timeline.frame();
     (!frame.violations.is_empty() || frame.cluster.has_lost_committed_entry()) && !page.is_asking()
 }
 
 fn is_at_note(run: &Run) -> bool {
-    run.player.events().last().is_some_and(|event| is_note(event) && event.at == run.now)
+    run.timeline
+        .player()
+        .events()
+        .last()
+        .is_some_and(|event| is_note(event) && event.at == run.timeline.now())
 }
 
 /// Returns whether the ring shows something that the heads of the logs' rows can't.
@@ -231,7 +242,7 @@ fn has_long_logs(cluster: &Cluster) -> bool {
 /// Returns whether the script adds to the logs between the caption of this number, counted from 1, and the one before.
 fn has_write_before(run: &Run, stop: usize) -> bool {
     let mut captions = 0;
-    for act in run.player.recording().acts.iter() {
+    for act in run.timeline.player().recording().acts.iter() {
         captions += usize::from(matches!(act.statement, Statement::Note(_)));
         if captions + 1 == stop && subject::adds_entries(&act.statement) {
             return true;
@@ -242,6 +253,7 @@ fn has_write_before(run: &Run, stop: usize) -> bool {
 
 /// Returns whether a statement has added to the logs. Otherwise they have only the leaders' empty entries.
 fn has_commands(run: &Run) -> bool {
-    let mut executed = run.player.recording().acts.iter().take(run.player.executed_statement_count());
+    let mut executed =
+        run.timeline.player().recording().acts.iter().take(run.timeline.player().executed_statement_count());
     executed.any(|act| subject::adds_entries(&act.statement))
 }

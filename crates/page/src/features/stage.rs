@@ -45,14 +45,14 @@ const MAX_SEATED_SERVERS: usize = 9;
 
 /// Returns the server that the seat adds; `None` if there is no room for one.
 pub fn next_server(run: &Run) -> Option<ServerId> {
-    let next = run.stage.unused_server(&run.frame.cluster);
-    let drawn = seated_servers(&run.frame.cluster).count() + run.stage.waiting_servers().count();
+    let next = run.stage.unused_server(&run.timeline.frame().cluster);
+    let drawn = seated_servers(&run.timeline.frame().cluster).count() + run.stage.waiting_servers().count();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
 }
 
 /// Returns the learners that lack a part of the log, each with the percentage that it has.
 pub fn filling_servers(run: &Run) -> Vec<(ServerId, u64)> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let percent = |id: &ServerId| {
         let held = cluster.machines.get(id)?.host.as_ref()?.server.log.last_index();
         Some((*id, 100 * held.0 / highest_index(cluster).0.max(1))).filter(|(_, percent)| *percent < 100)
@@ -67,19 +67,19 @@ pub fn is_free_play(page: &Page) -> bool {
 
 /// Returns whether the page shows the past of the user's own run, and so offers the way back to now.
 pub fn is_in_own_past(page: &RunPage) -> bool {
-    page.run.now < page.run.latest
+    page.run.timeline.now() < page.run.timeline.latest()
         && way_on(page).is_some_and(|(_, msg)| msg == Action::Seek(SeekAction::Latest))
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
 /// `None` otherwise, and where a lesson, a scenario or a script leads the way.
 pub fn way_on(page: &RunPage) -> Option<(&'static str, Action)> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let has_lines_left = page.run.script.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = notes::are_told(page) || has_lines_left;
     if is_led || page.surface.is_embedded || page.services.live.is_some() {
         None
-    } else if page.run.now < page.run.latest && page.lesson().is_none() {
+    } else if page.run.timeline.now() < page.run.timeline.latest() && page.lesson().is_none() {
         Some((phrase!("stage.back_to_now").text(), Action::Seek(SeekAction::Latest)))
     } else {
         let lacks_timers = !cluster.settings.timers && needs_timers(cluster);

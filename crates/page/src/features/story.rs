@@ -34,13 +34,13 @@ pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction
     if direction == Direction::Onward && Navigator::new(run, role, cx).arrive_at_once() {
         return;
     }
-    run.finish_seek();
+    run.timeline.finish_seek();
     run.guide.extends_demo &= direction == Direction::Onward;
     if notes::exist(run) && notes::find_story(run).is_none() && find_way_back(&cx.page(run, role)).is_none() {
         go_to_caption(run, role, cx, direction);
         return;
     }
-    let outcome = run.search_stop(direction, PressKind::Story);
+    let outcome = run.timeline.search_stop(direction, PressKind::Story);
     let found = match &outcome {
         Outcome::Unfinished => return,
         Outcome::Settled => None,
@@ -61,15 +61,15 @@ pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction
         };
     }
     let is_at_end = match direction {
-        Direction::Back => run.player.events().is_empty(),
+        Direction::Back => run.timeline.player().events().is_empty(),
         // A cluster that never settles must not keep the clicker for ever.
         Direction::Onward => {
             cx.lecture
                 .cursor
                 .as_ref()
                 .and_then(|cursor| cursor.recorded_until)
-                .is_some_and(|end| run.now >= end)
-                && stops::last(&run.player).is_none()
+                .is_some_and(|end| run.timeline.now() >= end)
+                && stops::last(run.timeline.player()).is_none()
                 || found.is_none()
         }
     };
@@ -80,22 +80,23 @@ pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction
 
 /// Says that the next press leaves the "what if". Returns false if that has been said at this moment.
 fn announce_return(run: &mut Run, cx: &mut Context) -> bool {
-    let here = Some((run.player.edition(), run.player.time_and_event_count()));
+    let here = Some((run.timeline.player().edition(), run.timeline.player().time_and_event_count()));
     if std::mem::replace(&mut run.guide.announced_return, here) == here {
         return false;
     }
     // A pause that counts as chosen would show its own hint in place of the remark.
-    run.playback.pause(Pause::Waiting);
-    run.playback.forget_choice();
+    run.timeline.playback_mut().pause(Pause::Waiting);
+    run.timeline.playback_mut().forget_choice();
     let sentence =
         if cx.lecture.is_on() { phrase!("stops.returns.lecture") } else { phrase!("stops.returns") };
-    run.caption.remark(run.now, sentence.to_string());
+    run.timeline.remark(sentence.to_string());
     true
 }
 
 /// Returns whether the cluster never settles, as without a majority, and has shown that for long enough.
 fn only_repeats(run: &Run) -> bool {
-    run.now >= find_end_of_repeats(&run.player) && stops::last(&run.player).is_none()
+    run.timeline.now() >= find_end_of_repeats(run.timeline.player())
+        && stops::last(run.timeline.player()).is_none()
 }
 
 /// Returns the time at which the visitor left a story or a lesson's step; `None` unless they are in a "what if".
@@ -130,7 +131,7 @@ fn go_to_caption(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Di
         notes::tell(role);
     }
     notes::update_ending(run, role, cx);
-    let leaves_item = cx.lecture.is_on() && run.now == Time(0) && notes::slide(run).number == 0;
+    let leaves_item = cx.lecture.is_on() && run.timeline.now() == Time(0) && notes::slide(run).number == 0;
     match (notes::find(run, direction), direction) {
         (Some(position), Direction::Onward) => Navigator::new(run, role, cx).play_to(position, None),
         (Some(position), Direction::Back) => Navigator::new(run, role, cx).arrive(position, None),
@@ -144,7 +145,7 @@ fn go_to_caption(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Di
 
 /// Goes to the latest moment. Outside the presenter view, the author of a demo goes on recording there.
 pub fn go_to_end(run: &mut Run, role: &Role, cx: &mut Context) {
-    run.go_to_latest();
+    run.timeline.go_to_latest();
     run.guide.extends_demo |= role.is_own() && !cx.surface.is_presenting;
 }
 
@@ -183,45 +184,47 @@ impl<'a> Navigator<'a> {
     /// Goes to the next or previous automatic stop, even if the run has captions.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn go_to_automatic_stop(&mut self, direction: Direction) {
-        self.run.finish_seek();
+        self.run.timeline.finish_seek();
         if direction == Direction::Onward && self.arrive_at_once() {
             return;
         }
-        let outcome = self.run.search_stop(direction, PressKind::TurningPoint);
+        let outcome = self.run.timeline.search_stop(direction, PressKind::TurningPoint);
         self.go_to_outcome(direction, outcome);
     }
 
     fn go_to_outcome(&mut self, direction: Direction, outcome: Outcome) {
         match (outcome, direction) {
             (Outcome::Found(stop), Direction::Onward) => self.play_to(stop.position, stop.sentence),
-            (outcome, _) => self.run.jump_to_outcome(outcome),
+            (outcome, _) => self.run.timeline.jump_to_outcome(outcome),
         }
     }
 
     fn play_to(&mut self, position: Position, sentence: Option<String>) {
-        let jumps = self.run.playback.reduced_motion || self.has_other_clock;
+        let jumps = self.run.timeline.playback().reduced_motion || self.has_other_clock;
         let segment = if jumps {
             None
         } else {
-            Segment::to_stop(&self.run.player, position, self.run.playback.slowdown())
+            Segment::to_stop(self.run.timeline.player(), position, self.run.timeline.playback().slowdown())
         };
         if segment.is_none() {
             return self.arrive(position, sentence);
         }
-        self.run.segment = segment;
+        *self.run.timeline.segment_mut() = segment;
         self.run.guide.upcoming_sentence = sentence;
         // Shortening a wait adds a statement, which would move the stop.
         self.run.guide.shortens_waits = false;
-        self.run.playback.reading_time_left = 0.0;
-        self.run.playback.play();
+        self.run.timeline.playback_mut().reading_time_left = 0.0;
+        self.run.timeline.playback_mut().play();
         self.run.viewport.is_panned = false;
-        self.run.caption.allow_replacement();
+        self.run.timeline.expire_caption();
     }
 
     /// Skips to the stop that *Next* is playing to. Returns `false` if there is none.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn arrive_at_once(&mut self) -> bool {
-        let Some(segment) = self.run.segment.take_if(|segment| segment.kind == SegmentKind::Story) else {
+        let Some(segment) =
+            self.run.timeline.segment_mut().take_if(|segment| segment.kind == SegmentKind::Story)
+        else {
             return false;
         };
         let sentence = self.run.guide.upcoming_sentence.take();
@@ -231,52 +234,54 @@ impl<'a> Navigator<'a> {
 
     /// Jumps to a stop, and shows what belongs to its caption.
     pub fn arrive(&mut self, position: Position, sentence: Option<String>) {
-        self.run.go_to_stop(position, sentence);
-        if self.run.player.events().last().is_some_and(is_note) {
+        self.run.timeline.go_to_stop(position, sentence);
+        if self.run.timeline.player().events().last().is_some_and(is_note) {
             // Without a guide, the headline has the caption.
-            self.run.guide.shows_events |= !self.are_captions_told;
+            if !self.are_captions_told {
+                self.run.timeline.set_shows_event(true);
+            }
             self.on_caption();
         }
     }
 
     fn on_caption(&mut self) {
-        let number = notes::count_passed(&self.run.player, &self.run.guide);
+        let number = notes::count_passed(self.run.timeline.player(), &self.run.guide);
         failure::on_arrival(self.run, self.screen, number);
     }
 }
 
 /// Returns whether *Next* is playing to a stop.
 pub fn is_under_way(run: &Run) -> bool {
-    run.segment.as_ref().is_some_and(|segment| segment.kind == SegmentKind::Story)
+    run.timeline.segment().is_some_and(|segment| segment.kind == SegmentKind::Story)
 }
 
 /// Ends the way to a stop once playback has paused, and makes *Play* wait at captions. A scenario or a presentation
 /// waits until the next press. An embed or any other story waits long enough to read them.
 pub fn sync(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    if is_under_way(run) && !run.playback.is_advancing() {
-        run.segment = None;
+    if is_under_way(run) && !run.timeline.playback().is_advancing() {
+        *run.timeline.segment_mut() = None;
     }
     // The visitor has captioned a "what if", or has deleted the story's own branch.
     if role.is_built_in_story() && !cx.page(run, role).is_prepared() && notes::are_told(&cx.page(run, role)) {
         *role = Role::Story(Story::Demo);
     }
-    run.playback.is_scenario = notes::are_told(&cx.page(run, role));
-    if run.playback.is_scenario {
+    run.timeline.playback_mut().is_scenario = notes::are_told(&cx.page(run, role));
+    if run.timeline.playback().is_scenario {
         sync_captions(run, role, cx);
     }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn sync_captions(run: &mut Run, role: &Role, cx: &mut Context) {
-    demo::update_marks(&mut run.demo, &run.player);
+    demo::update_marks(&mut run.demo, run.timeline.player());
     notes::update_ending(run, role, cx);
-    if std::mem::take(&mut run.playback.has_reached_note) {
+    if std::mem::take(&mut run.timeline.playback_mut().has_reached_note) {
         Navigator::new(run, role, cx).on_caption();
         let is_last = role.scenario().is_none() && notes::find(run, Direction::Onward).is_none();
         if cx.surface.is_presenting || is_last {
-            run.playback.pause(Pause::Chosen);
+            run.timeline.playback_mut().pause(Pause::Chosen);
         } else if role.scenario().is_some() && !cx.surface.is_embedded {
-            run.playback.pause(Pause::Waiting);
+            run.timeline.playback_mut().pause(Pause::Waiting);
         }
     }
 }

@@ -54,14 +54,14 @@ fn is_being_explained(run: &Run, subject: Subject) -> bool {
 }
 
 fn caption_subject(page: &RunPage) -> Option<Subject> {
-    selected_message(page).or(page.run.caption.event().map(Subject::Event))
+    selected_message(page).or(page.run.timeline.caption().event().map(Subject::Event))
 }
 
 /// Returns the selected message as the subject of *Why?*; `None` also if the answer could give a lesson's away.
 pub(crate) fn selected_message(page: &RunPage) -> Option<Subject> {
     let Some(Selection::Message(id)) = page.run.selection else { return None };
     // A held message stays selected while the run plays on.
-    let is_looked_at = page.has_menu() || !page.run.playback.playing;
+    let is_looked_at = page.has_menu() || !page.run.timeline.playback().playing;
     (is_looked_at && !page.is_asking()).then_some(Subject::Message(id))
 }
 
@@ -79,11 +79,14 @@ pub fn subject(selection: Selection) -> Option<Subject> {
 
 /// Explains `subject`, pauses the run and brings the answer into view.
 pub(crate) fn show_explanation(run: &mut Run, screen: &mut Screen, subject: Subject) {
+    run.clear_stale_selection();
     let events = match subject {
-        Subject::Event(_) => run.player.kept_events(),
-        _ => run.player.events(),
+        Subject::Event(_) => run.timeline.player().kept_events(),
+        _ => run.timeline.player().events(),
     };
-    let Some(why) = why::why_among(&run.frame.cluster, &run.frame.violations, events, subject) else {
+    let Some(why) =
+        why::why_among(&run.timeline.frame().cluster, &run.timeline.frame().violations, events, subject)
+    else {
         return;
     };
     let event = why.event.and_then(|id| why::find(events, id));
@@ -93,7 +96,7 @@ pub(crate) fn show_explanation(run: &mut Run, screen: &mut Screen, subject: Subj
     if let Subject::Event(id) = subject {
         run.selection = Some(Selection::Event(id));
     }
-    run.playback.pause(Pause::Why);
+    run.timeline.playback_mut().pause(Pause::Why);
     screen.open_tool(Tool::Why);
 }
 
@@ -107,10 +110,10 @@ fn close(screen: &mut Screen, asked: &mut Option<Rc<OpenExplanation>>, selection
 
 /// Seeks to an event while keeping the answer open.
 fn seek_to_cause(run: &mut Run, event: EventId) {
-    run.playback.pause(Pause::Why);
+    run.timeline.playback_mut().pause(Pause::Why);
     let asked = run.explanation.clone();
-    run.player.seek_event(event);
-    run.sync();
+    run.timeline.move_to_event(event);
+    run.clear_stale_selection();
     run.explanation = asked;
 }
 
@@ -119,33 +122,25 @@ fn seek_to_cause(run: &mut Run, event: EventId) {
 fn replay_without_rule(run: &mut Run, role: &mut Role, cx: &mut Context, rule: Rule) {
     let Some(event) = run.explanation.as_ref().and_then(|asked| asked.why.event) else { return };
     if rule.info().breaks.is_none() {
-        return run.caption.refuse(run.now, &phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
+        return run.timeline.refuse(&phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
     }
-    run.playback.pause(Pause::Waiting);
+    run.timeline.playback_mut().pause(Pause::Waiting);
     cx.screen.close_tool();
-    if run.player.recording().is_real() {
-        run.player.seek_event(EventId(event.0.saturating_sub(1)));
-        run.sync();
+    if run.timeline.player().recording().is_real() {
+        run.timeline.move_to_event(EventId(event.0.saturating_sub(1)));
         return commands::press(run, role, cx, [Statement::Break(vec![rule])]);
     }
-    let latest = run.latest;
     if !autosave::branch_off(run, cx, &phrase!("why.without.name", rule = name_rule(rule)).to_string()) {
         return;
     }
     // The captions no longer hold without the rule.
     role.end_story();
     branches::push_step(run, role, cx);
-    run.player.seek_event(EventId(event.0.saturating_sub(1)));
-    let position = run.player.executed_statement_count();
-    match run.player.insert_statement(Statement::Break(vec![rule])) {
-        Ok(()) => run.output_mut().shift_after(position, 1),
-        Err(refused) => run.caption.refuse(run.now, &refused.to_string()),
+    match run.timeline.insert_before(event, Statement::Break(vec![rule])) {
+        Ok(position) => run.output_mut().shift_after(position, 1),
+        Err(refused) => run.timeline.refuse(&refused.to_string()),
     }
     (run.selection, run.explanation) = (None, None);
-    run.caption = Default::default();
-    run.sync();
-    run.latest = latest.max(run.now);
     let remark = phrase!("open.without", name = &run.name, rule = Slot::rule_names(&[rule])).to_string();
     run.print(LineContent::Remark(remark));
-    cx.save();
 }

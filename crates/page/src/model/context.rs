@@ -99,6 +99,7 @@ impl Context<'_> {
         self.requests.push(request);
     }
 
+    /// Saves the run although neither its recording nor its undo steps have changed. Those changes are saved anyway.
     pub fn save(&mut self) {
         if !matches!(self.requests.last(), Some(Request::Save)) {
             self.request(Request::Save);

@@ -121,7 +121,7 @@ impl<'a> Page<'a> {
 
     /// Returns whether the open run plays.
     pub fn is_playing(&self) -> bool {
-        self.run().is_some_and(|run| run.playback.playing)
+        self.run().is_some_and(|run| run.timeline.playback().playing)
     }
 
     pub fn is_own(&self) -> bool {

@@ -7,7 +7,7 @@ use crate::features::commands::console::issued::Listing;
 use crate::features::commands::console::line::{LineContent, Position, Unrecorded};
 use crate::features::commands::console::output::{Output, Slot};
 use crate::features::commands::transcript::state::Transcript;
-use crate::features::compare::state::RunComparison;
+use crate::features::compare::state::{PendingComparison, RunComparison};
 use crate::features::demo::state::Demo;
 use crate::features::events::found::EventMatches;
 use crate::features::events::state::EventList;
@@ -15,7 +15,6 @@ use crate::features::guide::state::Guide;
 use crate::features::history::viewport::Viewport;
 use crate::features::inside::state::Inside;
 use crate::features::reads::Comparison;
-use crate::features::real_servers::state::Tracking;
 use crate::features::runs::state::TextHash;
 use crate::features::script::state::{ScriptProgress, ScriptRunner};
 use crate::features::stage::state::Stage;
@@ -25,23 +24,16 @@ use crate::model::screen::Screen;
 use crate::model::services::Services;
 use crate::model::surface::Surface;
 use crate::model::visitor::Visitor;
-use crate::raft::{ServerId, Time};
-use crate::recording::{Frame, Moment, Player};
+use crate::raft::ServerId;
+use crate::recording::Player;
 use crate::sim::statement::Setup;
 use crate::story::TriedActions;
-use crate::timeline::caption::CaptionState;
+use crate::timeline::Timeline;
 use crate::timeline::job::Job;
 use crate::timeline::last_statement::LastStatement;
-use crate::timeline::lost::LostMark;
-use crate::timeline::operation_log;
-use crate::timeline::playback::{DEFAULT_SPEED, Playback, REAL_TIME};
-use crate::timeline::segment::Segment;
-use crate::timeline::throttled_frame::ThrottledFrame;
 use std::rc::Rc;
 
-/// A run with its playhead, its branches, and the state of the tools that look into it.
-///
-/// The methods that move the playhead, in `timeline/seek.rs`, keep `frame`, `now` and the captions in step with `player`.
+/// A timeline, and the state of each feature that looks into it.
 #[derive(Clone)]
 pub struct Run {
     pub name: String,
@@ -50,24 +42,9 @@ pub struct Run {
     pub seen: Option<TextHash>,
     /// Why the latest save has failed; `None` if it hasn't.
     pub save_error: Option<String>,
-    /// The run.
-    pub player: Player,
-    /// The cluster at the playhead. The `Rc` changes only when an event happens.
-    pub frame: Rc<Frame>,
-    /// A throttled copy of `frame` for text, tables and the history.
-    pub throttled_frame: ThrottledFrame,
-    /// The time shown, which moves from frame to frame while playing.
-    pub now: Time,
-    /// The latest time the run has reached. Seeking back does not reduce it.
-    pub latest: Time,
-    /// Whether and how fast time moves.
-    pub playback: Playback,
-    /// The caption.
-    pub caption: CaptionState,
+    pub timeline: Timeline,
     /// What the console has printed in the open branch.
     pub output: Rc<Output>,
-    /// Recently lost messages.
-    pub lost: Rc<Vec<LostMark>>,
     /// The outcome of the latest statement, for `expect`.
     pub last_statement: LastStatement,
     pub selection: Option<Selection>,
@@ -79,8 +56,6 @@ pub struct Run {
     pub hovered: Option<Selection>,
     /// The open answer to "Why?", if there is one.
     pub explanation: Option<Rc<OpenExplanation>>,
-    /// The steps of each client operation.
-    pub operation_log: operation_log::SharedOperationLog,
     /// The latest comparison of the four read modes.
     pub read_comparison: Rc<Comparison>,
     /// What the History shows.
@@ -92,18 +67,13 @@ pub struct Run {
     pub step_scope: StepScope,
     /// Two runs that are compared.
     pub run_comparison: Option<Rc<RunComparison>>,
+    /// The two runs that the job plays, if it is [`Job::Compare`].
+    pub pending_comparison: Option<Box<PendingComparison>>,
     /// Why two runs could not be compared.
     pub comparison_error: String,
-    /// The part of the run that a lesson is playing.
-    pub segment: Option<Segment>,
     /// The open script file.
     pub script: Option<Rc<ScriptRunner>>,
     pub script_progress: Rc<ScriptProgress>,
-    /// Whether a script is running a batch. The views are refreshed after its last line.
-    pub is_batching: bool,
-    pub job: Option<Job>,
-    /// Returns the real time in milliseconds, which ends a slice of the job. It stands still until the run is shown.
-    pub stopwatch: fn() -> f64,
     /// Whether the run was opened from storage, and hasn't been replayed far enough to know if a statement is refused.
     pub is_unverified: bool,
     /// Whether the user has been warned that this version plays the run differently.
@@ -115,10 +85,6 @@ pub struct Run {
     pub stage: Stage,
     pub transcript: Transcript,
     pub inside: Inside,
-    /// Whether the playhead keeps up with real servers.
-    pub tracking: Tracking,
-    /// Whether a lesson has set the run up.
-    pub is_in_lesson: bool,
 }
 
 /// Returns the setup of a new run: five servers with default settings.
@@ -134,24 +100,19 @@ impl Run {
 
     /// Adapts a run that is about to be shown to its surroundings.
     pub fn fit(&mut self, visitor: &Visitor, surface: &Surface, services: &Services) {
-        self.stopwatch = services.stopwatch;
-        self.playback.reduced_motion = surface.reduces_motion;
+        self.timeline.fit(services.stopwatch, services.memory_limit);
+        self.timeline.playback_mut().reduced_motion = surface.reduces_motion;
         self.guide.tried.scenarios.clone_from(&visitor.seen_scenarios);
         surface.history_size.into_iter().for_each(|(width, height)| self.viewport.measure(width, height));
-        services.memory_limit.into_iter().for_each(|limit| self.player.set_memory_limit(limit));
     }
 
     /// Creates a run whose playhead is where the player is.
     pub fn new(player: Player) -> Run {
-        let frame = player.frame();
-        let mut caption = CaptionState::default();
-        caption.update(&frame, &[], true);
         Run {
             name: String::new(),
             seen: None,
             save_error: None,
-            playback: Playback::new(&player, false),
-            caption,
+            timeline: Timeline::new(player),
             output: Rc::default(),
             last_statement: LastStatement::default(),
             selection: None,
@@ -159,21 +120,16 @@ impl Run {
             event_matches: EventMatches::default(),
             hovered: None,
             explanation: None,
-            lost: Rc::default(),
-            operation_log: operation_log::SharedOperationLog::default(),
             read_comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
             viewport: Viewport::default(),
             chart: ChartState::default(),
             branches: Branches::default(),
             run_comparison: None,
             comparison_error: String::new(),
-            segment: None,
+            pending_comparison: None,
             script: None,
             script_progress: Rc::default(),
-            is_batching: false,
             step_scope: StepScope::default(),
-            job: None,
-            stopwatch: || 0.0,
             is_unverified: false,
             is_large: false,
             told_of_origin: false,
@@ -182,33 +138,16 @@ impl Run {
             stage: Stage::default(),
             inside: Inside::default(),
             transcript: Transcript::default(),
-            tracking: Tracking::Off,
-            is_in_lesson: false,
-            now: player.now(),
-            latest: player.now(),
-            throttled_frame: ThrottledFrame::new(frame.clone()),
-            frame,
-            player,
         }
     }
 
     /// Goes on with another player in the same place. All starts afresh but the name, and what the visitor has chosen.
     pub fn replace(&mut self, player: Player, screen: &mut Screen) {
         let old = std::mem::replace(self, Run::new(player));
-        let bound = old.player.bound();
-        let leaves_real_run = old.player.recording().is_real();
-        // The limit of memory reserves some, so the old player has to go first.
-        drop(old.player);
-        bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
-        self.stopwatch = old.stopwatch;
+        self.timeline.succeed(old.timeline);
         self.name = old.name;
         self.seen = old.seen;
         self.save_error = old.save_error;
-        self.playback = old.playback;
-        self.playback.restart(&self.player);
-        if leaves_real_run {
-            self.playback.choose_speed(DEFAULT_SPEED);
-        }
         self.guide.tried = TriedActions { latest: None, ..old.guide.tried };
 
         self.inside = Inside { valid_at: None, shown: None, ..old.inside };
@@ -221,7 +160,6 @@ impl Run {
         self.clear_transcript();
         self.transcript.source = None;
         self.step_scope = old.step_scope;
-        self.is_batching = old.is_batching;
         // The next step of a lesson often continues the same run. Check the History's layout again instead of clearing
         // it, so that the picture doesn't jump.
         self.viewport = old.viewport;
@@ -231,29 +169,38 @@ impl Run {
         screen.notice = None;
     }
 
-    /// Returns whether the page shows the present of real servers. Only then do statements go to them.
-    pub fn is_live(&self) -> bool {
-        self.tracking == Tracking::At(self.player.now())
-            && self.playback.playing
-            && self.playback.stop == REAL_TIME
-            && self.player.checked().cluster.is_replay()
-            && self.seek_goal().is_none()
+    /// Brings the features up to date with what has happened to the timeline. Returns whether there is something to save.
+    ///
+    /// The shell calls this after each handler.
+    pub(crate) fn catch_up(&mut self) -> bool {
+        let changes = self.timeline.take_changes();
+        if changes.has_sought {
+            // Something else is under the pointer now.
+            self.hovered = None;
+        }
+        if changes.has_reached_stop {
+            self.viewport.is_panned = false;
+        }
+        if changes.has_new_frame {
+            self.clear_stale_selection();
+        }
+        std::mem::take(&mut self.branches.has_new_step) || changes.is_edited
     }
 
-    /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
-    /// playhead moves with the player instead.
-    pub(crate) fn dragged_to(&self) -> Option<Time> {
-        self.seek_goal().filter(|goal| *goal <= self.player.timeline().until())
+    /// Clears the selection if its item no longer exists, such as a delivered message.
+    pub(crate) fn clear_stale_selection(&mut self) {
+        if self.selection.is_some_and(|thing| !thing.exists_in(self.timeline.frame(), self.timeline.player()))
+        {
+            self.explanation = None;
+            self.selection = None;
+        }
     }
 
-    /// Returns the playhead's exact position, even if the player has not caught up with a drag yet.
-    pub fn moment(&self) -> Moment {
-        self.dragged_to().and(self.seek_target()).unwrap_or_else(|| self.player.moment())
-    }
-
-    /// Returns whether the playhead keeps up with real servers.
-    pub fn tracks_real_time(&self) -> bool {
-        self.tracking != Tracking::Off
+    /// Returns how far the runs of a comparison have been played, in percent; `None` unless that is under way.
+    pub fn comparison_progress(&self) -> Option<u64> {
+        let pending =
+            self.pending_comparison.as_ref().filter(|_| matches!(self.timeline.job(), Some(Job::Compare)));
+        pending.map(|pending| pending.comparer.percent())
     }
 
     /// Returns the selected server, or the owner of the selected entry.
@@ -265,14 +212,9 @@ impl Run {
         }
     }
 
-    /// Returns whether there is a segment that has not ended yet.
-    pub(crate) fn is_within_segment(&self) -> bool {
-        self.segment.as_ref().is_some_and(|segment| !segment.is_over(&self.player))
-    }
-
     /// Returns the open branch as *Commands* reads it.
     pub fn listing(&self) -> Listing<'_> {
-        Listing::of(&self.player, &self.output, self.now)
+        Listing::of(self.timeline.player(), &self.output, self.timeline.now())
     }
 
     pub(crate) fn output_mut(&mut self) -> &mut Output {
@@ -286,7 +228,10 @@ impl Run {
     }
 
     fn position_in_output(&self) -> Position {
-        Position { next_waiting: self.stage.queue.next_id(), ..Position::of(&self.player, self.now) }
+        Position {
+            next_waiting: self.stage.queue.next_id(),
+            ..Position::of(self.timeline.player(), self.timeline.now())
+        }
     }
 
     /// Returns the place below all lines of the transcript.
@@ -302,7 +247,13 @@ impl Run {
 
     /// Empties the transcript. The statements so far stay in the recording.
     pub(crate) fn clear_transcript(&mut self) {
-        let recorded = self.player.recording().acts.len();
+        let recorded = self.timeline.player().recording().acts.len();
         self.output_mut().clear(recorded);
+    }
+}
+
+impl AsMut<Timeline> for Run {
+    fn as_mut(&mut self) -> &mut Timeline {
+        &mut self.timeline
     }
 }

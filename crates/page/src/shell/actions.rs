@@ -10,12 +10,10 @@ use crate::features::inside::state::InsideAction;
 use crate::features::lessons::state::LessonAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::runs::storage::backup;
-use crate::features::script;
 use crate::features::share::assignment;
 use crate::features::stage::controls;
 use crate::model::action::{Action, HistoryAction, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Move;
-use crate::model::context::Context;
 use crate::model::msg::Effect;
 use crate::model::page::Page;
 use crate::model::panes::Pane;
@@ -47,8 +45,8 @@ pub(super) fn act(model: &mut Model, action: Action) {
     match resolved {
         Ok(Delivery::Now | Delivery::InTurn | Delivery::ToRealServers) => {}
         Ok(Delivery::ToComparison) => {
-            if let Some(Run { run_comparison: Some(both), playback, .. }) = model.place.activity.run_mut() {
-                compare::steer(Rc::make_mut(both), playback, &action);
+            if let Some(Run { run_comparison: Some(both), timeline, .. }) = model.place.activity.run_mut() {
+                compare::steer(Rc::make_mut(both), timeline.playback_mut(), &action);
             }
             return;
         }
@@ -70,7 +68,7 @@ pub(super) fn act(model: &mut Model, action: Action) {
     let time_use = TimeUse::of(&action);
     // While the run is paused, stopping a script or a skip is all that the button does.
     if time_use != TimeUse::None
-        && model.try_with_run(|run, _, cx| stop_job(run, cx)).unwrap_or_default()
+        && model.try_with_run(|run, _, _| stop_job(run)).unwrap_or_default()
         && action == Action::Time(TimeAction::PlayOrPause)
         && !model.page().is_playing()
     {
@@ -128,10 +126,10 @@ impl TimeUse {
 }
 
 /// Stops a script or a skip. Returns whether one was under way.
-pub(super) fn stop_job(run: &mut Run, cx: &mut Context) -> bool {
-    let was_under_way = run.runs_script() || run.take_skip().is_some();
+pub(super) fn stop_job(run: &mut Run) -> bool {
+    let was_under_way = run.timeline.runs_script() || run.timeline.take_skip().is_some();
     if was_under_way {
-        script::stop(run, cx);
+        run.timeline.stop_script();
     }
     was_under_way
 }
@@ -147,7 +145,7 @@ fn prepare(model: &mut Model, action: &Action, time_use: TimeUse) {
     note_visitor(model);
     if matches!(time_use, TimeUse::GoesToEvent | TimeUse::Jumps) {
         model.with_run(|run, _, _| {
-            run.guide.shows_events = time_use == TimeUse::GoesToEvent;
+            run.timeline.set_shows_event(time_use == TimeUse::GoesToEvent);
             run.viewport.is_panned = false;
         });
     }

@@ -51,9 +51,9 @@ pub fn update(model: &mut Model, request: ArticleMsg) {
         ArticleMsg::Play | ArticleMsg::Pause
             if model.page().is_playing() != (request == ArticleMsg::Play) =>
         {
-            model.with_run(|run, _, _| run.play_or_pause());
+            model.with_run(|run, _, _| run.timeline.play_or_pause());
         }
-        ArticleMsg::Pause => model.with_run(|run, _, _| run.playback.pause(Pause::Chosen)),
+        ArticleMsg::Pause => model.with_run(|run, _, _| run.timeline.playback_mut().pause(Pause::Chosen)),
         ArticleMsg::Play => {}
         ArticleMsg::Theme(name) => {
             model.visitor.preferences.theme = Theme::named(&name);
@@ -101,11 +101,11 @@ fn run_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str) -> Res
         return Err("A puzzle has no run.".into());
     }
     // Commands of the page, such as those that save files, don't parse as a script.
-    command::parse(&run.frame.cluster, line).map_err(|error| error.message())?;
+    command::parse(&run.timeline.frame().cluster, line).map_err(|error| error.message())?;
     command::run_line(run, role, cx, line, line, Entrance::exact(Author::Script))
         .map_err(|it| Mistake::from(it).reason)?;
     // The article's next message may ask for the result.
-    run.complete_seek();
+    run.timeline.complete_seek();
     commands::keep_watching(run);
     Ok(())
 }

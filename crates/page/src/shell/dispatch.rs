@@ -27,7 +27,6 @@ use crate::features::search::action::PaletteAction;
 use crate::features::search::{self as palette, ChosenAction};
 use crate::features::share::assignment;
 use crate::features::share::state::ShareAction;
-use crate::features::stage::state::SkipTarget;
 use crate::features::stage::{self, repair};
 use crate::features::story::{self, Navigator};
 use crate::features::why::state::ExplainAction;
@@ -52,6 +51,7 @@ use crate::shell::runs::opening;
 use crate::shell::{
     self, article, exercises, missing_rule, next, saving, scenarios, search, settings, sharing, typing,
 };
+use crate::timeline::job::SkipTarget;
 use crate::why::Subject;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -170,28 +170,28 @@ fn update_queue(run: &mut Run, role: &mut Role, cx: &mut Context, action: QueueA
 
 fn seek(run: &mut Run, role: &Role, cx: &mut Context, action: SeekAction) {
     match action {
-        SeekAction::Step(direction) => run.step(direction),
+        SeekAction::Step(direction) => run.timeline.step(direction),
         SeekAction::GoToTurningPoint(direction) => {
             Navigator::new(run, role, cx).go_to_automatic_stop(direction)
         }
-        SeekAction::Start => run.go_to_start(),
+        SeekAction::Start => run.timeline.go_to_start(),
 
         SeekAction::Latest => story::go_to_end(run, role, cx),
-        SeekAction::ToTime(time) => run.seek(time),
-        SeekAction::GoTo(target) => run.go_to(target),
-        SeekAction::BeforeViolation => run.go_before_violation(),
+        SeekAction::ToTime(time) => run.timeline.seek(time),
+        SeekAction::GoTo(target) => run.timeline.go_to(target),
+        SeekAction::BeforeViolation => run.timeline.go_before_violation(),
     }
 }
 
 fn update_time(run: &mut Run, role: &mut Role, cx: &mut Context, action: TimeAction) {
     match action {
-        TimeAction::PlayOrPause => run.play_or_pause(),
-        TimeAction::Slower => run.playback.slower(),
-        TimeAction::Faster => run.playback.faster(),
-        TimeAction::Speed(stop) => run.playback.choose_speed(stop),
+        TimeAction::PlayOrPause => run.timeline.play_or_pause(),
+        TimeAction::Slower => run.timeline.playback_mut().slower(),
+        TimeAction::Faster => run.timeline.playback_mut().faster(),
+        TimeAction::Speed(stop) => run.timeline.playback_mut().choose_speed(stop),
         TimeAction::SkipToAnswers => skip::start(run, role, cx, SkipTarget::Answers),
         TimeAction::SkipToDeadline(deadline) => skip::start(run, role, cx, SkipTarget::Deadline(deadline)),
-        TimeAction::StopSkip => _ = run.take_skip(),
+        TimeAction::StopSkip => _ = run.timeline.take_skip(),
     }
 }
 
@@ -201,7 +201,9 @@ fn update_ring(run: &mut Run, cx: &mut Context, action: RingAction) {
         RingAction::SelectNext(kind) => select_next(run, cx, kind),
         RingAction::ExpandMenu(expands) => cx.screen.expanded_menu = run.selection.filter(|_| expands),
         RingAction::StartGrouping => cx.screen.parting = true,
-        RingAction::ReopenAlarm => run.guide.alarm_reopened_at = Some(run.player.executed_statement_count()),
+        RingAction::ReopenAlarm => {
+            run.guide.alarm_reopened_at = Some(run.timeline.player().executed_statement_count())
+        }
         RingAction::SwapPicture => cx.screen.prefers_logs ^= true,
     }
 }
@@ -235,8 +237,8 @@ fn update_tool(run: &mut Run, role: &mut Role, cx: &mut Context, action: ToolAct
         ToolAction::ReadKey(key) => Rc::make_mut(&mut run.read_comparison).key = key,
         ToolAction::CompareReads => {
             let comparison = Rc::make_mut(&mut run.read_comparison);
-            comparison.at = run.now;
-            comparison.tried = reads::compare(&run.frame.cluster, &comparison.key.trim().into());
+            comparison.at = run.timeline.now();
+            comparison.tried = reads::compare(&run.timeline.frame().cluster, &comparison.key.trim().into());
         }
     }
 }
@@ -327,10 +329,10 @@ fn update_palette(model: &mut Model, action: PaletteAction) {
 
 /// Returns the download of the figures as CSV. The file name shows whether rules are switched off.
 fn export_figures(run: &Run) -> Effect {
-    let mut figures = run.frame.figures.up_to(run.now);
+    let mut figures = run.timeline.frame().figures.up_to(run.timeline.now());
     run.stage.queue.commands().for_each(|waiting| figures.add_unsent(&waiting.statement, waiting.entered_at));
     let rows = figures::rows(&figures).map(|row| row + "\n");
-    let modified = if run.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
+    let modified = if run.timeline.frame().cluster.rules.are_modified() { " modified Raft" } else { "" };
     let name = format!("{}{modified} figures.csv", run.name);
     let text = format!("{}\n{}", figures::csv_header(), rows.collect::<String>());
     Effect::Download { name, text }

@@ -86,12 +86,11 @@ pub fn find_caption(page: &RunPage) -> Option<String> {
 /// Returns a copy of the model that plays its story and nothing else.
 pub fn copy_story(page: &RunPage) -> Story {
     let mut run = Box::new(page.run.clone());
-    run.operation_log = Default::default();
     run.stage = Default::default();
     run.script = None;
-    run.set_seek_goal(None);
+    run.timeline.cancel_seek();
     run.run_comparison = None;
-    run.playback.reduced_motion = false;
+    run.timeline.playback_mut().reduced_motion = false;
     let mut place = Place::new(Activity::Run(run, page.role.clone()));
     place.screen.open = page.screen.open;
     let mut model = Model {
@@ -124,7 +123,7 @@ impl Film {
         let stop = self.stops.clone().next()?;
         let page = self.page();
         let number = stop - 1 + notes::first_stop(&page);
-        let time = notes::moment_of_number(&page.run.player, &page.run.guide, number).at;
+        let time = notes::moment_of_number(page.run.timeline.player(), &page.run.guide, number).at;
         self.is_playing = self.is_playing && self.move_one_frame(time);
         if self.is_playing {
             let caption = self.caption();
@@ -137,7 +136,7 @@ impl Film {
         }
         let has_arrived = self.story.0.try_with_run(|run, role, cx| {
             story::Navigator::new(run, role, cx).arrive_at_once();
-            run.player.seek_towards(time, MAX_EVENTS_AT_ONCE)
+            run.timeline.play_towards(time, MAX_EVENTS_AT_ONCE)
         })?;
         if !has_arrived {
             return Some(Poll::Pending);
@@ -156,7 +155,8 @@ impl Film {
         if self.frames_moved == 0 {
             // *Next* would jump too, but without giving the browser a turn.
             let run = self.page().run;
-            if Segment::to_stop(&run.player, (end, 0), run.playback.slowdown()).is_none() {
+            if Segment::to_stop(run.timeline.player(), (end, 0), run.timeline.playback().slowdown()).is_none()
+            {
                 return false;
             }
             self.story.0.with_run(|run, role, cx| story::go(run, role, cx, Direction::Onward));

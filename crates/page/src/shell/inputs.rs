@@ -69,7 +69,7 @@ fn update(model: &mut Model, input: Input) {
             article::update(model, request);
         }
         Input::PointerDown { x, y } => {
-            model.try_with_run(|run, _, cx| stop_job(run, cx));
+            model.try_with_run(|run, _, _| stop_job(run));
             note_visitor(model);
             model.with_run(|run, _, _| scrubbing::press(&mut run.viewport, x, y));
         }
@@ -82,7 +82,7 @@ fn update(model: &mut Model, input: Input) {
         Input::PointerCancel => model.with_run(|run, _, _| scrubbing::cancel_press(&mut run.viewport)),
         Input::Pinch { apart, x } => model.with_run(|run, _, _| scrubbing::pinch(run, apart, x)),
         Input::Dragging(is_dragging) => {
-            model.with_run(|run, _, _| run.playback.held = is_dragging);
+            model.with_run(|run, _, _| run.timeline.playback_mut().held = is_dragging);
             if is_dragging {
                 note_visitor(model);
             }
@@ -101,7 +101,7 @@ fn update(model: &mut Model, input: Input) {
         Input::DarkSystem(is_dark) => model.surface.has_dark_system = is_dark,
         Input::ReducedMotion(is_reduced) => {
             model.surface.reduces_motion = is_reduced;
-            model.with_run(|run, _, _| run.playback.reduced_motion = is_reduced);
+            model.with_run(|run, _, _| run.timeline.playback_mut().reduced_motion = is_reduced);
         }
         Input::FullyLoaded => model.surface.has_strip = true,
         Input::DialogClosed(dialog) => screen::on_dialog_closed(&mut model.place.screen, dialog),

@@ -105,5 +105,5 @@ fn warn(model: &mut Model, text: String) {
 
 /// Returns whether the playhead is where a pause of the live view has left it.
 fn was_at_present(run: &Run) -> bool {
-    run.now == run.latest && run.playback.slowdown() == 1
+    run.timeline.now() == run.timeline.latest() && run.timeline.playback().slowdown() == 1
 }

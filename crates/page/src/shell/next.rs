@@ -91,10 +91,11 @@ fn find_final_message(page: &RunPage, narrator: Option<Narrator>) -> Option<Acti
 }
 
 fn turn_in_run(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction) {
-    let has_line = run.script.as_ref().is_some_and(|script| script.next().is_some() && !run.runs_script());
+    let has_line =
+        run.script.as_ref().is_some_and(|script| script.next().is_some() && !run.timeline.runs_script());
     match direction {
         // Nothing comes after the present of real servers.
-        Direction::Onward if run.is_live() => {}
+        Direction::Onward if run.timeline.is_live() => {}
         Direction::Onward if has_line => script::update(run, role, cx, ScriptAction::Next),
         Direction::Onward | Direction::Back => story::go(run, role, cx, direction),
     }
@@ -108,7 +109,7 @@ fn turn_in_comparison(run: &mut Run, cx: &mut Context, direction: Direction) {
     };
     let before = describe_stop(run);
     if let Some(both) = &mut run.run_comparison {
-        compare::steer(Rc::make_mut(both), &run.playback, &Action::GoToStop(direction));
+        compare::steer(Rc::make_mut(both), run.timeline.playback(), &Action::GoToStop(direction));
     }
     if before.is_some() && before == describe_stop(run) {
         cx.pass_on(direction);

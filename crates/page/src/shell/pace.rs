@@ -22,28 +22,29 @@ impl Page<'_> {
 
 impl RunPage<'_> {
     fn is_moving(&self) -> bool {
-        self.run.playback.is_advancing() && !(self.run.tracks_real_time() && tracking::is_idle(self))
+        self.run.timeline.playback().is_advancing()
+            && !(self.run.timeline.tracks_real_time() && tracking::is_idle(self))
             || self.is_busy()
-            || !self.run.throttled_frame.is_at(&self.run.frame)
+            || !self.run.timeline.throttled_frame().is_at(self.run.timeline.frame())
     }
 
     /// Returns whether there is work for each frame even while paused.
     fn is_busy(&self) -> bool {
-        self.run.job.is_some()
+        self.run.timeline.job().is_some()
             || self.comparison_shown().is_some_and(|it| it.is_moving() || it.recount.is_some())
             || events::is_scanning(self)
             || chart::future::is_missing(self)
     }
 
     fn find_steady_rate(&self) -> Option<f64> {
-        let flights = self.run.frame.cluster.network.in_flight.len();
+        let flights = self.run.timeline.frame().cluster.network.in_flight.len();
         // A lesson's demonstration has its own speed.
-        let glides = !self.run.is_within_segment()
+        let glides = !self.run.timeline.is_within_segment()
             && !self.is_busy()
             && !self.screen.is_blank
-            && !self.run.tracks_real_time()
-            && !self.run.playback.reduced_motion
+            && !self.run.timeline.tracks_real_time()
+            && !self.run.timeline.playback().reduced_motion
             && flights <= MAX_DETAILED_MESSAGES;
-        self.run.playback.steady_rate(&self.run.player).filter(|_| glides)
+        self.run.timeline.playback().steady_rate(self.run.timeline.player()).filter(|_| glides)
     }
 }

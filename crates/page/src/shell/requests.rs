@@ -32,6 +32,9 @@ impl Model {
     pub(super) fn with_activity<T>(&mut self, handle: impl FnOnce(&mut Activity, &mut Context) -> T) -> T {
         let (activity, mut cx) = self.split();
         let result = handle(activity, &mut cx);
+        if activity.run_mut().is_some_and(Run::catch_up) {
+            cx.save();
+        }
         carry_out(self);
         result
     }

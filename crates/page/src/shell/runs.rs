@@ -30,7 +30,7 @@ pub fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
         .page()
         .with_run()
         .filter(|page| matches!(page.role, Role::FreePlay))
-        .map(|page| page.run.player.recording());
+        .map(|page| page.run.timeline.player().recording());
     let servers =
         servers.or(own.filter(|run| !run.is_real()).map(|run| run.setup.servers)).unwrap_or(usual.servers);
     if start_new_run(model, Setup { servers, ..usual }, pace) {
@@ -70,12 +70,14 @@ pub fn change(model: &mut Model, change: RunsAction) {
 /// Opens free play with a fresh cluster, under a new name. Returns `false` if the open run can't be left.
 pub(crate) fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
     let mut run = Box::new(Run::fresh());
-    let own =
-        model.activity().run().filter(|open| model.activity().is_own() && !open.player.recording().is_real());
+    let own = model
+        .activity()
+        .run()
+        .filter(|open| model.activity().is_own() && !open.timeline.player().recording().is_real());
     if let Some(before) = own.filter(|_| pace == NewPace::AsBefore) {
-        run.playback.choose_speed(before.playback.stop);
-        if before.playback.is_pause_chosen() {
-            run.playback.pause(Pause::Chosen);
+        run.timeline.playback_mut().choose_speed(before.timeline.playback().stop);
+        if before.timeline.playback().is_pause_chosen() {
+            run.timeline.playback_mut().pause(Pause::Chosen);
         }
     }
     model.open(Activity::Run(run, Role::FreePlay))
@@ -119,7 +121,7 @@ fn rename(model: &mut Model, wanted: &str) {
 
 /// Returns the download of the whole run in another program's format, or says why there is none.
 fn export_trace(run: &Run, form: Form) -> Result<Effect, String> {
-    match export::export(run.player.recording(), run.latest, form) {
+    match export::export(run.timeline.player().recording(), run.timeline.latest(), form) {
         Ok(text) => Ok(Effect::Download { name: format!("{} {}", run.name, form.file()), text }),
         Err(refused) => Err(phrase!("open.export.failed", why = refused.to_string()).to_string()),
     }
@@ -128,7 +130,7 @@ fn export_trace(run: &Run, form: Form) -> Result<Effect, String> {
 /// Records why the open run isn't saved, and says so when the trouble begins.
 pub(crate) fn set_save_error(run: &mut Run, error: Option<String>) {
     if let Some(why) = error.as_ref().filter(|_| run.save_error.is_none()) {
-        run.caption.refuse(run.now, why);
+        run.timeline.refuse(why);
         run.print(LineContent::Refused(why.clone()));
     }
     run.save_error = error;

@@ -14,7 +14,10 @@ pub(crate) fn schedule_save(model: &mut Model) {
     let Some(page) = model.page().with_run() else { return };
     if is_disposable(&page) {
         withdraw_what_if(model);
-    } else if !page.run.runs_script() && !model.effects.contains(&Effect::SaveRun) && needs_saving(&page) {
+    } else if !page.run.timeline.runs_script()
+        && !model.effects.contains(&Effect::SaveRun)
+        && needs_saving(&page)
+    {
         model.effects.push(Effect::SaveRun);
     }
 }

@@ -37,12 +37,13 @@ pub fn open(model: &mut Model, id: &str) -> bool {
     if has_opened {
         model.visitor.seen_scenarios.insert(id.into());
         model.with_run(|run, _, cx| {
-            run.playback.choose_slowdown(scenario.slowdown);
+            run.timeline.playback_mut().choose_slowdown(scenario.slowdown);
             if !cx.surface.is_embedded {
-                run.playback.leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
+                run.timeline
+                    .playback_mut()
+                    .leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
             }
             run.guide.tried.scenarios.insert(id.into());
-            run.sync();
         });
     }
     has_opened
@@ -54,8 +55,7 @@ pub fn open_situation(model: &mut Model, example: &'static Example, name: &str) 
     let has_opened = open_story(model, Story::Situation(example), example.script, name);
     if has_opened {
         model.with_run(|run, _, _| {
-            run.playback.pause(Pause::Chosen);
-            run.sync();
+            run.timeline.playback_mut().pause(Pause::Chosen);
         });
     }
     has_opened
@@ -68,7 +68,7 @@ fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool
         return false;
     }
     model.with_run(|run, _, cx| {
-        run.restore(BEGINNING, end);
+        run.timeline.restore(BEGINNING, end);
         run.name = cx.visitor.saved_runs.unique_name(name);
     });
     true

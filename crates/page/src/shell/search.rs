@@ -101,7 +101,7 @@ fn open_result(model: &mut Model) {
         Some(_) => {
             model.with_run(notes::open_at_first);
         }
-        None => model.with_run(|run, _, _| run.go_before_violation()),
+        None => model.with_run(|run, _, _| run.timeline.go_before_violation()),
     }
     let status = match opened {
         true => SearchStatus::Opened { runs, events: best.events },

@@ -100,13 +100,7 @@ pub fn select_words(model: &mut Model) {
         return;
     }
     current::select_paper_words(model.page().has_paper_words());
-    if let Some(run) = model.place.activity.run_mut()
-        && let Some(event) = run.caption.told.event
-    {
-        match run.frame.violations.iter().find(|it| it.event == event && run.caption.told.broken) {
-            Some(violation) => run.caption.show_violation(violation, run.player.events(), &run.frame),
-            None => run.caption.show_event(event, run.player.events(), &run.frame),
-        }
-        run.throttled_frame.told = run.caption.told.clone();
+    if let Some(run) = model.place.activity.run_mut() {
+        run.timeline.rewrite_caption();
     }
 }

@@ -87,7 +87,7 @@ pub fn describe_copy(done: bool) -> &'static str {
 }
 
 fn show_dialog(model: &mut Model, locks: Locks) {
-    model.with_run(|run, _, _| run.playback.pause(Pause::Share));
+    model.with_run(|run, _, _| run.timeline.playback_mut().pause(Pause::Share));
     let options = Options { locks, ..Options::default() };
     let of_lesson = model.page().is_staged()
         || model.page().shows_puzzles()
@@ -148,18 +148,20 @@ fn update_link(model: &mut Model) {
 /// Returns the digest at the position where the link opens.
 fn digest(page: &RunPage) -> (Digest, Moment) {
     let start = opening_moment(page.run);
-    if page.screen.sharing.here || page.run.now == page.run.latest && start == Moment::end_of(page.run.latest)
+    if page.screen.sharing.here
+        || page.run.timeline.now() == page.run.timeline.latest()
+            && start == Moment::end_of(page.run.timeline.latest())
     {
-        return (page.run.player.digest(), page.run.player.moment());
+        return (page.run.timeline.player().digest(), page.run.timeline.player().moment());
     }
-    let mut player = page.run.player.clone();
+    let mut player = page.run.timeline.player().clone();
     player.go_to(start);
     (player.digest(), player.moment())
 }
 
 /// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
 fn opening_moment(run: &Run) -> Moment {
-    run.player.recording().first_note().unwrap_or(Moment::end_of(run.latest))
+    run.timeline.player().recording().first_note().unwrap_or(Moment::end_of(run.timeline.latest()))
 }
 
 /// Returns the run with the branches that the dialog shares.
@@ -186,8 +188,8 @@ fn make_link(page: &RunPage) -> Link {
 fn capture_view(run: &Run) -> View {
     View {
         seen: None,
-        slowed: Some(SPEEDS[run.playback.stop]),
-        told: run.caption.told.event.filter(|_| run.guide.shows_events).map(|event| event.0),
+        slowed: Some(SPEEDS[run.timeline.playback().stop]),
+        told: run.timeline.caption().told.event.filter(|_| run.timeline.shows_event()).map(|event| event.0),
         selected: run.selection.and_then(highlight::format_attribute),
         range: run.chart.range,
     }
@@ -195,10 +197,10 @@ fn capture_view(run: &Run) -> View {
 
 /// Restores the view stored in a link, ignoring items that do not exist.
 fn restore_view(run: &mut Run, cx: &mut Context, view: &View) {
-    view.slowed.into_iter().for_each(|slowdown| run.playback.choose_slowdown(slowdown));
+    view.slowed.into_iter().for_each(|slowdown| run.timeline.playback_mut().choose_slowdown(slowdown));
     run.chart.range = view.range;
     if let Some(event) = view.told {
-        run.caption.show_event(EventId(event), run.player.events(), &run.frame);
+        run.timeline.describe_event(EventId(event));
     }
     let selected = view.selected.as_deref().and_then(|name| name.split_once('='));
     let selected = selected.and_then(|(attribute, value)| highlight::parse_attribute(run, attribute, value));
@@ -280,8 +282,8 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     // In a script, `remove` does only what it says.
     model.with_run(|run, _, _| {
         run.stage.queue.reopened_at = None;
-        run.playback.slow_down_by_at_most(slowdown);
-        run.playback.play();
+        run.timeline.playback_mut().slow_down_by_at_most(slowdown);
+        run.timeline.playback_mut().play();
     });
     warning.into_iter().for_each(|why| show_error(&mut model.place.screen, why));
     Ok(())
@@ -296,9 +298,9 @@ fn open_link(model: &mut Model, Link { run, name, options, view }: Link) -> Resu
         }
         restore_view(run, cx, &view);
         if options.playing {
-            run.playback.play();
+            run.timeline.playback_mut().play();
         }
-        run.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+        run.timeline.set_shows_event(!options.playing && !has_notes && view.told.is_some());
     });
     apply_options(model, options);
     Ok(())

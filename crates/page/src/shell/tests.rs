@@ -106,11 +106,11 @@ fn watch(model: &mut Model, seconds: u32) {
 
 /// Returns the statements of the run.
 fn statements(model: &Model) -> Vec<String> {
-    model.run().player.recording().acts.iter().map(|act| act.statement.to_string()).collect()
+    model.run().timeline.player().recording().acts.iter().map(|act| act.statement.to_string()).collect()
 }
 
 fn has_leader(model: &Model) -> bool {
-    model.run().frame.cluster.leader().is_some()
+    model.run().timeline.frame().cluster.leader().is_some()
 }
 
 fn new_model() -> Model {
@@ -128,7 +128,7 @@ fn open_address(fragment: &str) -> Model {
 fn with_a_leader() -> (Model, ServerId) {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    let leader = model.run().frame.cluster.leader().unwrap();
+    let leader = model.run().timeline.frame().cluster.leader().unwrap();
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     update(&mut model, TimeAction::PlayOrPause);
     (model, leader)
@@ -178,25 +178,25 @@ fn list_undone(model: &Model) -> Vec<bool> {
 fn pausing_shows_the_latest_caption() {
     let (model, _) = with_a_leader();
     assert!(
-        model.run().throttled_frame.told.text.contains("it leads term"),
+        model.run().timeline.throttled_frame().told.text.contains("it leads term"),
         "{:?}",
-        model.run().throttled_frame.told
+        model.run().timeline.throttled_frame().told
     );
 }
 
 #[test]
 fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
     let mut model = new_model();
-    assert_eq!(model.run().pace(), playback::Pace::UntilLeader);
+    assert_eq!(model.run().timeline.pace(), playback::Pace::UntilLeader);
     let wall = play_until(&mut model, has_leader);
     assert!(wall < 2_000_000.0, "{wall} µs");
-    assert_ne!(model.run().pace(), playback::Pace::UntilLeader);
+    assert_ne!(model.run().timeline.pace(), playback::Pace::UntilLeader);
 
-    let before = model.run().now;
+    let before = model.run().timeline.now();
     for _ in 0..60 {
         update(&mut model, Msg::Frame(1_000_000.0 / 60.0));
     }
-    let passed = model.run().now - before;
+    let passed = model.run().timeline.now() - before;
     assert!((8_000..80_000).contains(&passed.0), "{passed:?} in a second at 1/100");
 }
 
@@ -205,11 +205,11 @@ fn playback_speeds_through_quiet_periods() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, TimeAction::Speed(0));
-    while model.run().pace() != playback::Pace::Quiet {
+    while model.run().timeline.pace() != playback::Pace::Quiet {
         update(&mut model, SeekAction::Step(Direction::Onward));
     }
     update(&mut model, TimeAction::PlayOrPause);
-    let wall = play_until(&mut model, |model| model.run().pace() != playback::Pace::Quiet);
+    let wall = play_until(&mut model, |model| model.run().timeline.pace() != playback::Pace::Quiet);
     assert!(wall <= 650_000.0, "{wall} µs");
 }
 
@@ -217,19 +217,19 @@ fn playback_speeds_through_quiet_periods() {
 fn a_tab_that_was_hidden_does_not_jump() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    let before = model.run().now;
+    let before = model.run().timeline.now();
     update(&mut model, Msg::Frame(3_600_000_000.0));
-    assert!((model.run().now - before).0 < 20_000);
+    assert!((model.run().timeline.now() - before).0 < 20_000);
 }
 
 #[test]
 fn healing_without_a_cut_keeps_the_future() {
     let (mut model, _) = with_a_leader();
-    let latest = model.run().latest;
+    let latest = model.run().timeline.latest();
     update(&mut model, SeekAction::Start);
     update(&mut model, Command::Shortcut(UserAction::Heal));
     assert_eq!(
-        (model.run().latest, model.run().caption.told.text.as_str()),
+        (model.run().timeline.latest(), model.run().timeline.caption().told.text.as_str()),
         (latest, "Refused: No link is cut.")
     );
 }
@@ -237,9 +237,9 @@ fn healing_without_a_cut_keeps_the_future() {
 #[test]
 fn tick_does_nothing_while_paused() {
     let (mut model, _) = with_a_leader();
-    let before = model.run().now;
+    let before = model.run().timeline.now();
     update(&mut model, Msg::Frame(16_000.0));
-    assert_eq!(model.run().now, before);
+    assert_eq!(model.run().timeline.now(), before);
 }
 
 #[test]
@@ -248,10 +248,10 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
     play_until(&mut model, has_leader);
     let mut drawn = 0;
     for _ in 0..600 {
-        let (frame, now) = (model.run().frame.clone(), model.run().now);
+        let (frame, now) = (model.run().timeline.frame().clone(), model.run().timeline.now());
         let draws = update(&mut model, Msg::Frame(1_000_000.0 / 60.0));
-        assert!(model.run().now > now);
-        assert!(draws || std::rc::Rc::ptr_eq(&frame, &model.run().frame), "what happened is drawn");
+        assert!(model.run().timeline.now() > now);
+        assert!(draws || std::rc::Rc::ptr_eq(&frame, model.run().timeline.frame()), "what happened is drawn");
         drawn += u32::from(draws);
     }
     assert!((1..300).contains(&drawn), "{drawn} of 600");
@@ -262,28 +262,28 @@ fn stepping_pauses_and_works_in_both_directions() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, SeekAction::Step(Direction::Onward));
-    assert!(!model.run().playback.playing);
-    let (event, at) = (model.run().frame.event.clone(), model.run().now);
+    assert!(!model.run().timeline.playback().playing);
+    let (event, at) = (model.run().timeline.frame().event.clone(), model.run().timeline.now());
     update(&mut model, SeekAction::Step(Direction::Onward));
     update(&mut model, SeekAction::Step(Direction::Back));
-    assert_eq!(model.run().frame.event, event);
-    assert!(model.run().now >= at);
+    assert_eq!(model.run().timeline.frame().event, event);
+    assert!(model.run().timeline.now() >= at);
     update(&mut model, SeekAction::Start);
-    assert_eq!(model.run().now, Time(0));
+    assert_eq!(model.run().timeline.now(), Time(0));
     update(&mut model, SeekAction::Latest);
-    assert!(model.run().now > at);
+    assert!(model.run().timeline.now() > at);
 }
 
 #[test]
 fn a_turning_point_is_found_in_both_directions() {
     let mut model = new_model();
-    model.run_mut().playback.reduced_motion = true;
+    model.run_mut().timeline.playback_mut().reduced_motion = true;
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
-    let first = model.run().frame.event.clone().expect("an election is won");
+    let first = model.run().timeline.frame().event.clone().expect("an election is won");
     assert_eq!(words::weight(&first), Weight::Turning);
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
-    assert_eq!(model.run().frame.event, Some(first));
+    assert_eq!(model.run().timeline.frame().event, Some(first));
 }
 
 #[test]
@@ -293,11 +293,13 @@ fn seeks_to_just_before_a_violation() {
     for line in ["break majority-elects one-vote-a-term", "timeout S3", "timeout S2", "run 50ms"] {
         run_command_line(&mut model, line);
     }
-    assert!(!model.run().frame.violations.is_empty() && model.run().caption.told.broken);
+    assert!(
+        !model.run().timeline.frame().violations.is_empty() && model.run().timeline.caption().told.broken
+    );
     update(&mut model, SeekAction::BeforeViolation);
-    assert!(model.run().frame.violations.is_empty());
+    assert!(model.run().timeline.frame().violations.is_empty());
     update(&mut model, SeekAction::Step(Direction::Onward));
-    assert!(!model.run().frame.violations.is_empty());
+    assert!(!model.run().timeline.frame().violations.is_empty());
 }
 
 #[test]
@@ -305,24 +307,28 @@ fn invalid_setting_is_reported_in_the_caption() {
     let (mut model, _) = with_a_leader();
     update(&mut model, ToolAction::OpenSection(Section::AllSettings));
     update(&mut model, Command::Scripted("set loss=20%".into()));
-    assert!(!model.run().caption.told.text.starts_with("Refused"), "{:?}", model.run().caption.told);
+    assert!(
+        !model.run().timeline.caption().told.text.starts_with("Refused"),
+        "{:?}",
+        model.run().timeline.caption().told
+    );
     update(&mut model, Command::Scripted("set loss=much".into()));
     assert!(
-        model.run().caption.told.text.starts_with("Refused: loss takes"),
+        model.run().timeline.caption().told.text.starts_with("Refused: loss takes"),
         "{:?}",
-        model.run().caption.told
+        model.run().timeline.caption().told
     );
-    assert_eq!(model.run().frame.cluster.settings.link.loss.0, 200_000);
+    assert_eq!(model.run().timeline.frame().cluster.settings.link.loss.0, 200_000);
 }
 
 #[test]
 fn click_echoes_its_statement() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    assert!(model.run().frame.cluster.machines[&leader].host.is_none());
+    assert!(model.run().timeline.frame().cluster.machines[&leader].host.is_none());
     assert_eq!(console_lines(&model), [format!("kill {leader}")]);
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().timeline.frame().cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -330,7 +336,7 @@ fn a_refused_statement_says_why_and_changes_nothing() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Pressed(Statement::Start(leader)));
     assert_eq!(console_lines(&model).len(), 2);
-    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().timeline.frame().cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -364,9 +370,9 @@ fn the_cut_shortcut_cycles_through_a_links_directions() {
 #[test]
 fn selecting_a_message_pauses() {
     let mut model = new_model();
-    play_until(&mut model, |model| !model.run().frame.cluster.network.in_flight.is_empty());
+    play_until(&mut model, |model| !model.run().timeline.frame().cluster.network.in_flight.is_empty());
     update(&mut model, RingAction::SelectNext(SelectableKind::Message));
-    assert!(!model.run().playback.playing);
+    assert!(!model.run().timeline.playback().playing);
     let Some(Selection::Message(id)) = model.run().selection else { panic!("no message is selected") };
     for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
         update(&mut model, Command::Shortcut(action));
@@ -381,10 +387,11 @@ fn selecting_a_message_pauses() {
 #[test]
 fn a_message_can_be_delayed_and_delivered_by_key() {
     let mut model = new_model();
-    play_until(&mut model, |model| !model.run().frame.cluster.network.in_flight.is_empty());
+    play_until(&mut model, |model| !model.run().timeline.frame().cluster.network.in_flight.is_empty());
     update(&mut model, RingAction::SelectNext(SelectableKind::Message));
     let Some(Selection::Message(id)) = model.run().selection else { panic!("no message is selected") };
-    let arrives = |model: &Model| model.run().frame.cluster.network.in_flight[&id].packet.arrives_at;
+    let arrives =
+        |model: &Model| model.run().timeline.frame().cluster.network.in_flight[&id].packet.arrives_at;
     let before = arrives(&model);
     update(&mut model, Command::Shortcut(UserAction::Delay));
     assert!(arrives(&model) > before);
@@ -403,14 +410,18 @@ fn selection_is_kept_if_no_message_is_in_flight() {
     update(&mut model, SeekAction::Start);
     update(&mut model, RingAction::SelectNext(SelectableKind::Message));
     assert_eq!(model.run().selection, Some(Selection::Server(leader)));
-    assert!(model.run().caption.told.text.contains("no message"), "{:?}", model.run().caption.told);
+    assert!(
+        model.run().timeline.caption().told.text.contains("no message"),
+        "{:?}",
+        model.run().timeline.caption().told
+    );
 }
 
 #[test]
 fn crashing_the_leader_shows_the_consequence() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    let shown = model.run().caption.told.text.clone();
+    let shown = model.run().timeline.caption().told.text.clone();
     assert!(shown.contains(&leader.to_string()) && shown.contains("No leader: "), "{shown}");
 }
 
@@ -419,19 +430,23 @@ fn time_waits_while_a_message_is_dragged() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Input::Dragging(true));
-    let before = model.run().now;
+    let before = model.run().timeline.now();
     update(&mut model, Msg::Frame(16_000.0));
-    assert_eq!(model.run().now, before);
+    assert_eq!(model.run().timeline.now(), before);
     update(&mut model, Input::Dragging(false));
     update(&mut model, Msg::Frame(16_000.0));
-    assert!(model.run().now > before);
+    assert!(model.run().timeline.now() > before);
 }
 
 #[test]
 fn refusal_is_shown_in_the_caption() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Pressed(Statement::Start(leader)));
-    assert!(model.run().caption.told.text.starts_with("Refused: "), "{:?}", model.run().caption.told);
+    assert!(
+        model.run().timeline.caption().told.text.starts_with("Refused: "),
+        "{:?}",
+        model.run().timeline.caption().told
+    );
 }
 
 #[test]
@@ -460,10 +475,10 @@ fn slow_steady_playback_uses_browser_animations() {
     update(&mut model, TimeAction::PlayOrPause);
     play_until(&mut model, |model| model.page().steady_rate().is_some());
     assert_eq!(model.page().steady_rate(), Some(0.01));
-    let next = model.run().until_next();
-    let events = model.run().player.events().len();
+    let next = model.run().timeline.until_next();
+    let events = model.run().timeline.player().events().len();
     update(&mut model, Msg::Frame((next - 1_000.0).min(99_000.0)));
-    assert_eq!(model.run().player.events().len(), events, "nothing happens before");
+    assert_eq!(model.run().timeline.player().events().len(), events, "nothing happens before");
     for (msg, glides) in [
         (TimeAction::Speed(playback::SPEEDS.len() - 1).into(), false),
         (TimeAction::Speed(playback::DEFAULT_SPEED).into(), true),
@@ -480,16 +495,16 @@ fn slow_steady_playback_uses_browser_animations() {
 fn the_past_can_be_changed_and_what_came_later_is_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    let crashed_at = model.run().now;
+    let crashed_at = model.run().timeline.now();
     for _ in 0..3 {
         update(&mut model, SeekAction::Step(Direction::Onward));
     }
     update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
-    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().timeline.frame().cluster.machines[&leader].host.is_some());
     update(&mut model, Command::Shortcut(UserAction::Isolate));
     assert_eq!(list_undone(&model), [true, false]);
     update(&mut model, SeekAction::Latest);
-    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().timeline.frame().cluster.machines[&leader].host.is_some());
 }
 
 #[test]

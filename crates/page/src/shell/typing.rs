@@ -86,7 +86,7 @@ pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mu
 
 /// Returns whether a line of the console can begin with these letters.
 fn is_command_prefix(run: &Run, letters: &str) -> bool {
-    let (cluster, letters) = (&run.frame.cluster, letters.to_lowercase());
+    let (cluster, letters) = (&run.timeline.frame().cluster, letters.to_lowercase());
     let begins = |word: &str| word.to_lowercase().starts_with(&letters);
     let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
     is_client
@@ -131,9 +131,6 @@ fn undo_shortcut(model: &mut Model, before: Model) {
             Some(later) if is_same_place && later.name == run.name => run.seen = later.seen,
             Some(_) | None => {}
         }
-        // Both models share the operation log, so it still contains the undone events. Rebuild it.
-        run.operation_log = Default::default();
-        run.operation_log.0.borrow_mut().sync(run.player.events());
     }
     if let Some(mut live) = after.services.live.take() {
         orders::take_back_shortcut(&mut live, model.services.live.take(), &model.place.activity);

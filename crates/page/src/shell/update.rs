@@ -27,7 +27,6 @@ use crate::features::real_servers::orders;
 use crate::features::runs::loading;
 use crate::features::runs::origins;
 use crate::features::script;
-use crate::features::stage::state::Skip;
 use crate::features::story::{self, Navigator};
 use crate::features::{chart, history, screen};
 use crate::features::{guide, stage};
@@ -46,8 +45,9 @@ use crate::shell::model::{LastKey, Model};
 use crate::shell::visit::{address, reload};
 use crate::shell::{self, actions, article, inputs, replies};
 use crate::sim::event::EventId;
+use crate::timeline;
 use crate::timeline::caption::CaptionText;
-use crate::timeline::job::{self, Job};
+use crate::timeline::job::{self, Job, Skip};
 use crate::timeline::last_statement::last_event_id;
 use crate::timeline::playback::Pause;
 
@@ -65,7 +65,7 @@ fn apply_message(model: &mut Model, msg: Msg) -> bool {
     let may_change_address = match &msg {
         Msg::Input(input) => input.may_change_address(),
         other => !other.is_continuous(),
-    } || model.activity().run().is_some_and(Run::is_finding_stop);
+    } || model.activity().run().is_some_and(|run| run.timeline.is_finding_stop());
     let had_commands = model.place.screen.tool() == Some(Tool::Commands);
     model.with_run(|run, _, _| run.step_scope = StepScope::Empty);
     let mut needs_full_render = change(model, msg);
@@ -77,7 +77,7 @@ fn apply_message(model: &mut Model, msg: Msg) -> bool {
     if may_change_address || model.visit.has_moved() {
         address::sync(model);
     }
-    let is_live = model.activity().run().is_some_and(Run::is_live);
+    let is_live = model.activity().run().is_some_and(|run| run.timeline.is_live());
     if let Some(live) = &mut model.services.live {
         let may_be_word = matches!(model.last_key, Some(LastKey::Shortcut { .. }));
         if let Some(statement) = orders::take_due(live, may_be_word, is_live) {
@@ -94,8 +94,8 @@ fn apply_message(model: &mut Model, msg: Msg) -> bool {
     if let Some(run) = model.place.activity.run().filter(|_| model.surface.is_embedded) {
         article::report_changes(
             &mut model.surface.article,
-            &run.frame,
-            &run.player,
+            run.timeline.frame(),
+            run.timeline.player(),
             model.place.screen.notice.as_ref(),
         );
     }
@@ -114,8 +114,8 @@ struct PictureKey {
 impl PictureKey {
     fn of(run: &Run) -> PictureKey {
         PictureKey {
-            frame: run.frame.clone(),
-            told: run.throttled_frame.told.clone(),
+            frame: run.timeline.frame().clone(),
+            told: run.timeline.throttled_frame().told.clone(),
             scene: run.viewport.scene.clone(),
             countdown: countdown_step(run),
         }
@@ -134,9 +134,9 @@ impl PartialEq for PictureKey {
 /// Returns a number that changes whenever the ring must redraw the time that is left of leases and stickiness.
 fn countdown_step(run: &Run) -> u64 {
     const STEP_MICROS: u64 = 5_000;
-    let options = &run.frame.cluster.settings.server;
-    if (options.lease || options.stickiness) && run.min_visible_flight().0 == 0 {
-        run.now.0 / STEP_MICROS
+    let options = &run.timeline.frame().cluster.settings.server;
+    if (options.lease || options.stickiness) && run.timeline.min_visible_flight().0 == 0 {
+        run.timeline.now().0 / STEP_MICROS
     } else {
         0
     }
@@ -189,15 +189,6 @@ pub fn find_page_turn(page: &Page, msg: &Msg) -> Option<PageTurn> {
     }
 }
 
-/// Returns the real time to count towards the next text update while time is moving, or `None` to update text
-/// at once.
-fn throttle_elapsed(run: &Run, wall: Option<f64>) -> Option<f64> {
-    match run.viewport.is_scrubbing() {
-        true => Some(wall.unwrap_or(0.0)),
-        false => wall.filter(|_| run.playback.playing || run.seek_goal().is_some()),
-    }
-}
-
 /// The time-dependent inputs of the views around the stage. They re-render when this changes.
 struct RenderKey {
     frame: Rc<Frame>,
@@ -224,20 +215,20 @@ struct RenderKey {
 impl RenderKey {
     fn of(page: &RunPage) -> RenderKey {
         RenderKey {
-            frame: page.run.throttled_frame.frame.clone(),
-            playing: page.run.playback.playing,
-            is_seeking_far: page.run.is_seeking_far(),
+            frame: page.run.timeline.throttled_frame().frame.clone(),
+            playing: page.run.timeline.playback().playing,
+            is_seeking_far: page.run.timeline.is_seeking_far(),
             script_progress: page
                 .run
                 .script
                 .as_ref()
-                .map(|script| (script.lines_run, page.run.runs_script())),
-            digits: clock::digits(page.run.now).len(),
-            countdown: match facts::has_deadlines(&page.run.frame.cluster) {
-                true => (page.run.now - page.run.frame.cluster.now).0 / 100_000,
+                .map(|script| (script.lines_run, page.run.timeline.runs_script())),
+            digits: clock::digits(page.run.timeline.now()).len(),
+            countdown: match facts::has_deadlines(&page.run.timeline.frame().cluster) {
+                true => (page.run.timeline.now() - page.run.timeline.frame().cluster.now).0 / 100_000,
                 false => 0,
             },
-            skip: page.run.skip(),
+            skip: page.run.timeline.skip(),
             shows_suggestion: guide::suggestion(page.run).is_some(),
             banner: Banner::of(page),
             lesson: page.lesson().cloned(),
@@ -277,7 +268,7 @@ impl PartialEq for RenderKey {
 pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
     model.with_run(|run, _, cx| _ = run.stage.help.take_if(|_| cx.screen.tool() != Some(Tool::Commands)));
     if model.place.screen.overlay() != Some(Overlay::Share)
-        && model.place.activity.run_mut().is_some_and(|run| run.playback.lift(Pause::Share))
+        && model.place.activity.run_mut().is_some_and(|run| run.timeline.playback_mut().lift(Pause::Share))
         && model.services.live.is_some()
     {
         shell::live::catch_up(model);
@@ -311,24 +302,13 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
     lessons::sync::sync_step(run, role, cx);
     story::sync(run, role, cx);
     resume_after_message(run);
-    guide::sync(&mut run.guide, &mut run.playback, &run.player, cx.services.live.is_some());
+    guide::sync(&run.guide, &mut run.timeline, cx.services.live.is_some());
     screen::sync(run, cx.screen);
-    let is_real_time = run.min_visible_flight().0 > 0;
-    let is_dragged = run.viewport.is_scrubbing();
-    if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
-        run.throttled_frame.postpone_after(wall);
-    }
-    if !is_real_time && !is_dragged && !run.frame.cluster.loads.is_empty() {
-        run.throttled_frame.postpone_for_load();
-    }
-    run.throttled_frame.update(&run.frame, throttle_elapsed(run, wall), is_dragged);
-    if !(is_dragged || is_real_time) || Rc::ptr_eq(&run.throttled_frame.frame, &run.frame) {
-        run.throttled_frame.told = run.caption.told.clone();
-    }
+    run.timeline.throttle(wall, run.viewport.is_scrubbing());
     chart::sync(run, role, cx, wall);
     history::sync(run, role, cx, wall);
     inside::sync(run, role, cx, wall);
-    if Rc::ptr_eq(&run.throttled_frame.frame, &run.frame) {
+    if Rc::ptr_eq(&run.timeline.throttled_frame().frame, run.timeline.frame()) {
         events::sync(run, cx);
         commands::transcript::sync(run, role, cx, wall.is_some());
     }
@@ -343,49 +323,50 @@ fn tick(model: &mut Model, wall: f64) {
 
 /// Gives a frame to the comparison, the job or playback. Returns `true` if the frame is for the run of real servers instead.
 fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> bool {
-    if cx.screen.is_blank && !run.tracks_real_time() {
+    if cx.screen.is_blank && !run.timeline.tracks_real_time() {
         return false;
     }
 
     if cx.page(run, role).comparison_shown().is_some() {
         if let Some(both) = run.run_comparison.as_mut().map(Rc::make_mut) {
-            both.advance(wall, &run.playback);
-            job::play_slice(run.stopwatch, 0, &mut |max| both.continue_recount(max));
+            both.advance(wall, run.timeline.playback());
+            job::play_slice(run.timeline.stopwatch(), 0, &mut |max| both.continue_recount(max));
         }
         return false;
     }
-    if let Some(job) = &run.job {
+    if let Some(job) = run.timeline.job() {
         match *job {
             Job::FindStop(_) => story::waiting_press::repeat(run, role, cx),
-            Job::Compare(_) => compare::run_slice(run, role, cx),
+            Job::Compare => compare::run_slice(run, role, cx),
             Job::Skip(_) => commands::skip::run_slice(run, role, cx),
-            Job::Seek(goal) => run.continue_seek(goal),
+            Job::Seek(goal) => run.timeline.continue_seek(goal),
             Job::Script { seek: Some(goal) } => {
-                run.playback.pause(Pause::Waiting);
-                run.continue_seek(goal);
+                run.timeline.playback_mut().pause(Pause::Waiting);
+                run.timeline.continue_seek(goal);
             }
             Job::Script { seek: None } => script::run_batch(run, role, cx),
         }
         return false;
     }
-    if run.playback.is_advancing() {
-        if run.tracks_real_time() || run.player.checked().cluster.is_replay() && !story::is_under_way(run) {
+    if run.timeline.playback().is_advancing() {
+        if run.timeline.tracks_real_time()
+            || run.timeline.player().checked().cluster.is_replay() && !story::is_under_way(run)
+        {
             return true;
         }
-        let seen = last_event_id(&run.player);
-        if !lessons::show::advance(run, wall) {
-            run.playback.advance(&mut run.player, wall);
-        } else if !run.playback.playing {
-            Navigator::new(run, role, cx).arrive_at_once();
-        }
-        if run.inside.guesses_first {
-            inside::stop_before_decision(run, cx.screen, seen);
-        }
-        run.caption.age(wall);
-        if guide::tick(run, wall) {
-            cx.save();
-        }
-        run.sync();
+        let seen = last_event_id(run.timeline.player());
+        timeline::jump(run, |run| {
+            if !lessons::show::advance(run, wall) {
+                run.timeline.play(wall);
+            } else if !run.timeline.playback().playing {
+                Navigator::new(run, role, cx).arrive_at_once();
+            }
+            if run.inside.guesses_first {
+                inside::stop_before_decision(run, cx.screen, seen);
+            }
+            run.timeline.age_caption(wall);
+            guide::tick(run, wall);
+        });
     }
     false
 }

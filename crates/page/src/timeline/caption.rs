@@ -7,13 +7,13 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 use crate::check::Violation;
-use crate::features::announcements::to_sentence;
 use crate::raft::Time;
 use crate::raft::note::Note;
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::story::caption::describe_event;
 use crate::story::harm::describe_violation;
+use crate::timeline::Timeline;
 use crate::words::language::phrase;
 use crate::words::{self, Sentence, Weight};
 
@@ -48,15 +48,56 @@ pub struct CaptionText {
     pub event: Option<EventId>,
 }
 
+impl Timeline {
+    /// Shows a sentence that does not describe an event.
+    pub fn remark(&mut self, text: String) {
+        self.caption.remark(self.now, text);
+    }
+
+    /// Shows why an action was refused, because *Commands* may be hidden.
+    pub fn refuse(&mut self, why: &str) {
+        self.remark(phrase!("caption.refused", why = why.replace('`', "")).to_string());
+    }
+
+    /// Shows the caption of a specific event, such as the one stored in a shared link.
+    pub(crate) fn describe_event(&mut self, event: EventId) {
+        self.caption.show_event(event, self.player.events(), &self.frame);
+    }
+
+    /// Writes the caption again, because the language or the choice of words has changed.
+    pub(crate) fn rewrite_caption(&mut self) {
+        let Some(event) = self.caption.told.event else { return };
+        match self.frame.violations.iter().find(|it| it.event == event && self.caption.told.broken) {
+            Some(violation) => self.caption.show_violation(violation, self.player.events(), &self.frame),
+            None => self.describe_event(event),
+        }
+        self.throttled_frame.told = self.caption.told.clone();
+    }
+
+    pub(crate) fn describe_violation(&mut self, violation: &Violation) {
+        self.caption.show_violation(violation, self.player.events(), &self.frame);
+    }
+
+    /// Adds `wall` real microseconds to the caption's age.
+    pub(crate) fn age_caption(&mut self, wall: f64) {
+        self.caption.age += wall;
+    }
+
+    /// Lets the next event replace the caption immediately.
+    pub(crate) fn expire_caption(&mut self) {
+        self.caption.age = f64::INFINITY;
+    }
+
+    /// Shows the caption that a pause at the playhead would show.
+    pub(crate) fn settle_caption(&mut self) {
+        self.caption.update(&self.frame, self.player.events(), false);
+    }
+}
+
 impl CaptionState {
     /// Returns the last event that had a caption, or `None` before the first one.
     pub fn event(&self) -> Option<EventId> {
         self.event
-    }
-
-    /// Adds `wall` real microseconds to the caption's age.
-    pub fn age(&mut self, wall: f64) {
-        self.age += wall;
     }
 
     /// Updates the caption for new events, unless the current one still needs time to be read.
@@ -130,11 +171,6 @@ impl CaptionState {
         most_important_after(events, self.event.unwrap_or_default())
     }
 
-    /// Shows why an action was refused, because the console may be hidden.
-    pub fn refuse(&mut self, now: Time, why: &str) {
-        self.remark(now, phrase!("caption.refused", why = why.replace('`', "")).to_string());
-    }
-
     /// Shows a sentence that does not describe an event.
     pub fn remark(&mut self, now: Time, text: String) {
         let shown = CaptionText { at: Some(now), text, ..CaptionText::default() };
@@ -152,11 +188,6 @@ impl CaptionState {
         if !self.told.broken && self.told.text != text {
             self.told = Rc::new(CaptionText { at: Some(now), text, section: None, ..*self.told });
         }
-    }
-
-    /// Lets the next event replace the caption immediately.
-    pub(crate) fn allow_replacement(&mut self) {
-        self.age = f64::INFINITY;
     }
 
     /// Shows a broken invariant.
@@ -252,4 +283,18 @@ fn most_important_of_jump(events: &[Event], before: EventId) -> Option<&Event> {
 fn most_important_at_same_time<'a>(events: &'a [Event], latest: &'a Event) -> &'a Event {
     let first = events.partition_point(|event| event.at < latest.at);
     most_important(&events[first..]).unwrap_or(latest)
+}
+
+/// Removes ticks and crosses, and adds a full stop so that the voice pauses. `None` if nothing is left.
+pub fn to_sentence(line: &str) -> Option<String> {
+    let words: Vec<&str> = line.split_whitespace().filter(|word| !["✓", "✕"].contains(word)).collect();
+    let last = words.last()?.chars().last()?;
+    let stop = if !last.is_alphanumeric() {
+        ""
+    } else if last < '\u{2e80}' {
+        "."
+    } else {
+        "。"
+    };
+    Some(words.join(" ") + stop)
 }

@@ -1,10 +1,8 @@
 //! Work that takes several frames. A run has at most one job, and each frame gives it one slice.
 
-use crate::features::compare::state::PendingComparison;
-use crate::features::stage::state::Skip;
-use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::Moment;
+use crate::timeline::Timeline;
 use crate::timeline::stop_search::WaitingPress;
 
 /// The real time after which a job goes on in the next frame.
@@ -27,14 +25,59 @@ pub enum Job {
     Skip(Skip),
     /// Searches for the stop that a press has asked for.
     FindStop(Box<WaitingPress>),
-    Compare(Box<PendingComparison>),
+    /// Plays two runs to their end, in order to compare them.
+    Compare,
     /// Runs the remaining lines of the open script. It waits while one of them seeks.
     Script {
         seek: Option<Moment>,
     },
 }
 
-impl Run {
+/// A skip that takes several frames.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Skip {
+    pub target: SkipTarget,
+    pub began_at: Time,
+    /// Where the latest frame has left the playhead. If anything else moves it, the skip ends.
+    pub reached: Time,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SkipTarget {
+    /// The answers to the visitor's requests.
+    Answers,
+    /// A key's deadline, which is at this time.
+    Deadline(Time),
+}
+
+impl Timeline {
+    pub fn job(&self) -> Option<&Job> {
+        self.job.as_ref()
+    }
+
+    /// Begins a job in place of any other, or with `None` ends the job.
+    pub(crate) fn set_job(&mut self, job: Option<Job>) {
+        self.job = job;
+        self.sync_unless_jumping();
+    }
+
+    /// Lets the open script go on in the next frames.
+    pub(crate) fn start_script(&mut self) {
+        self.job = Some(Job::Script { seek: self.seek_target() });
+    }
+
+    /// Stops the script, if one runs. A seek that it has begun goes on.
+    pub(crate) fn stop_script(&mut self) {
+        if self.runs_script() {
+            self.job = self.seek_target().map(Job::Seek);
+            self.changes.is_edited = true;
+        }
+    }
+
+    pub(crate) fn stopwatch(&self) -> fn() -> f64 {
+        self.stopwatch
+    }
+
     /// Returns the time to which an unfinished seek goes.
     pub fn seek_goal(&self) -> Option<Time> {
         self.seek_target().map(|target| target.at)
@@ -49,16 +92,22 @@ impl Run {
         match self.job.as_ref()? {
             Job::Seek(goal) => Some(*goal),
             Job::Script { seek } => *seek,
-            Job::Skip(_) | Job::FindStop(_) | Job::Compare(_) => None,
+            Job::Skip(_) | Job::FindStop(_) | Job::Compare => None,
         }
     }
 
+    /// Ends an unfinished seek where the player is.
+    pub(crate) fn cancel_seek(&mut self) {
+        self.set_seek_goal(None);
+        self.sync();
+    }
+
     /// Begins a seek, or with `None` ends it. A new seek ends any other job but a script.
-    pub(crate) fn set_seek_goal(&mut self, goal: Option<Moment>) {
+    pub(super) fn set_seek_goal(&mut self, goal: Option<Moment>) {
         match (&mut self.job, goal) {
             (Some(Job::Script { seek }), _) => *seek = goal,
             (Some(Job::Seek(_)), None) | (_, Some(_)) => self.job = goal.map(Job::Seek),
-            (Some(Job::Skip(_) | Job::FindStop(_) | Job::Compare(_)) | None, None) => {}
+            (Some(Job::Skip(_) | Job::FindStop(_) | Job::Compare) | None, None) => {}
         }
     }
 
@@ -79,11 +128,6 @@ impl Run {
     pub(crate) fn take_waiting_press(&mut self) -> Option<Box<WaitingPress>> {
         let job = self.job.take_if(|job| matches!(job, Job::FindStop(_)));
         if let Some(Job::FindStop(press)) = job { Some(press) } else { None }
-    }
-
-    /// Returns how far the runs of a comparison have been played, in percent; `None` unless that is under way.
-    pub fn comparison_progress(&self) -> Option<u64> {
-        if let Some(Job::Compare(pending)) = &self.job { Some(pending.comparer.percent()) } else { None }
     }
 
     /// Returns whether the open script is running its remaining lines.

@@ -1,5 +1,6 @@
 //! Which messages the ring draws in full: those that fly long enough, and those that were just lost.
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::raft::{Micros, Time};
@@ -12,6 +13,11 @@ use crate::sim::statement::{Party, Statement};
 pub const MAX_DETAILED_MESSAGES: usize = 200;
 /// The maximum number of lost messages on the stage.
 const MAX_LOST: usize = 12;
+
+/// Except in real time, a lost message is shown until `MAX_LOSS_AGE` has passed or `MAX_LOSS_EVENTS` events have
+/// happened. The second limit matters when many events happen while the clock stands still.
+const MAX_LOSS_AGE: Micros = Micros::millis(14);
+const MAX_LOSS_EVENTS: usize = 16;
 
 /// Returns whether a message is drawn as a dot, because there are too many or because it flies for less than `min_flight`.
 pub fn is_dot(packet: &Packet, is_held: bool, in_flight: usize, min_flight: Micros) -> bool {
@@ -65,4 +71,31 @@ fn list_losses(events: &[Event], is_wanted: &dyn Fn(EventId, &Packet, Loss) -> b
     let mut lost: Vec<LostMark> = lost.take(MAX_LOST).collect();
     lost.reverse();
     lost
+}
+
+/// Sets `lost` to the messages that were lost in the latest events. The result depends only on the run, so a paused
+/// picture looks the same however the user reached that moment.
+pub(super) fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event], cluster: &Cluster) {
+    let (latest, now) =
+        (&events[events.len().saturating_sub(MAX_LOSS_EVENTS)..], events.last().map(|event| event.at));
+    let recent = &latest[latest.partition_point(|event| Some(event.at + MAX_LOSS_AGE) <= now)..];
+    let has_losses =
+        recent.iter().any(|event| event.news.iter().any(|it| matches!(it, EventDetail::Lost(..))));
+    let recent = if has_losses { list_current_losses(recent, cluster) } else { Vec::new() };
+    if **lost != recent {
+        *lost = Rc::new(recent);
+    }
+}
+
+/// Adds the messages that were lost in the `fresh` events, or clears the list if there are no such events. This is for
+/// playback in real time, where older losses must stay in the list because they are still fading out.
+pub(super) fn add_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
+    let new = lost_in(fresh);
+    if !new.is_empty() {
+        let lost = Rc::make_mut(lost);
+        lost.extend(new);
+        lost.drain(..lost.len().saturating_sub(MAX_LOST));
+    } else if fresh.is_empty() {
+        *lost = Rc::default();
+    }
 }

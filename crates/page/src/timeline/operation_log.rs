@@ -37,6 +37,22 @@ const MAX_TRACKED_OPERATIONS: usize = 5_000;
 #[derive(Clone, Debug, Default)]
 pub struct SharedOperationLog(pub Rc<RefCell<OperationLog>>);
 
+/// A timeline's own log. A copy of it shares nothing, so that it stays in step with the copy of the player.
+#[derive(Default)]
+pub(super) struct OwnOperationLog(pub SharedOperationLog);
+
+impl OwnOperationLog {
+    pub(super) fn sync(&mut self, events: &[Event]) {
+        self.0.0.borrow_mut().sync(events);
+    }
+}
+
+impl Clone for OwnOperationLog {
+    fn clone(&self) -> OwnOperationLog {
+        OwnOperationLog(SharedOperationLog(Rc::new((*self.0.0).clone())))
+    }
+}
+
 impl PartialEq for SharedOperationLog {
     fn eq(&self, other: &SharedOperationLog) -> bool {
         Rc::ptr_eq(&self.0, &other.0)

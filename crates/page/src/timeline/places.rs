@@ -1,8 +1,6 @@
 //! Parses and seeks to named positions in a run: `1.862 s`, `event 12`, `term 3`, `index 4`.
 
 use crate::base::direction::Direction;
-use crate::features::search::state::Item;
-use crate::model::action::{Action, SeekAction};
 use crate::raft::{Index, Term, Time};
 use crate::recording::Player;
 use crate::recording::timeline::{Category, Kind};
@@ -11,37 +9,7 @@ use crate::words::language::{Phrase, phrase};
 
 use crate::timeline::target::SeekTarget;
 
-/// Returns a "Go to" item for each reading of `typed`. A bare number has several.
-pub fn items(typed: &str) -> Vec<Item> {
-    let item = |(target, name): (SeekTarget, String)| {
-        Item::new(
-            phrase!("message.time").text(),
-            phrase!("go.to", name = name).to_string(),
-            "",
-            Action::Seek(SeekAction::GoTo(target)),
-        )
-    };
-    parse_places(typed).into_iter().map(item).collect()
-}
-
-/// Returns items for the next and previous turning point of each kind.
-pub(crate) fn turning_point_items() -> Vec<Item> {
-    let both = |sort: Category| {
-        let next = phrase!("go.next", what = name_category(sort));
-        let previous = phrase!("go.previous", what = name_category(sort));
-        [(next, Direction::Onward), (previous, Direction::Back)].map(|(name, direction)| {
-            Item::new(
-                phrase!("message.time").text(),
-                name.to_string(),
-                "",
-                Action::Seek(SeekAction::GoTo(SeekTarget::Turn(direction, sort))),
-            )
-        })
-    };
-    Category::ALL.into_iter().flat_map(both).collect()
-}
-
-pub(super) fn name_category(category: Category) -> Phrase {
+pub(crate) fn name_category(category: Category) -> Phrase {
     match category {
         Category::Violation => phrase!("go.violation"),
         Category::Election => phrase!("go.election"),
@@ -83,7 +51,7 @@ pub(crate) fn parse_destination(typed: &str) -> Option<Destination> {
     }
 }
 
-fn parse_places(typed: &str) -> Vec<(SeekTarget, String)> {
+pub(crate) fn parse_places(typed: &str) -> Vec<(SeekTarget, String)> {
     let typed = typed.trim().to_ascii_lowercase();
     let typed = typed.strip_prefix("go to ").unwrap_or(&typed);
     let cut = typed.find(|c: char| c.is_ascii_digit()).unwrap_or(typed.len());

@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use crate::model::page::RunPage;
 use crate::raft::{Micros, Time};
 use crate::recording::Frame;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::story::tallies::Tallies;
+use crate::timeline::Timeline;
 use crate::timeline::caption::CaptionText;
 use crate::timeline::lost::{LostMark, is_dot};
 use crate::words;
@@ -25,43 +25,50 @@ pub struct RingFrame {
     texts: (u32, Rc<CaptionText>),
 }
 
+impl Timeline {
+    /// Returns the counts of votes and copies at the playhead.
+    pub fn tallies(&self) -> Tallies {
+        let events = self.player.events();
+        let last = self.frame.event.as_ref().map(|event| event.id);
+        Tallies::of(&self.frame.cluster, &events[..events.partition_point(|event| Some(event.id) <= last)])
+    }
+}
+
 impl RingFrame {
-    /// Returns the model's present.
-    pub fn of(page: &RunPage) -> RingFrame {
-        let (events, last) = (page.run.player.events(), page.run.frame.event.as_ref().map(|event| event.id));
-        let events = &events[..events.partition_point(|event| Some(event.id) <= last)];
-        RingFrame::with_tallies(page, Rc::new(Tallies::of(&page.run.frame.cluster, events)))
+    /// Returns the timeline's present. `revision` changes whenever the page needs a full render.
+    pub fn of(timeline: &Timeline, revision: u32) -> RingFrame {
+        RingFrame::with_tallies(timeline, revision, Rc::new(timeline.tallies()))
     }
 
-    /// Returns the model's current state, like `RingFrame::of`, but reuses the tallies of `self` if the model's frame
+    /// Returns the timeline's current state, like `RingFrame::of`, but reuses the tallies of `self` if the timeline's frame
     /// hasn't changed.
-    pub fn next(&self, page: &RunPage) -> RingFrame {
-        match Rc::ptr_eq(&self.frame, &page.run.frame) {
-            true => RingFrame::with_tallies(page, self.tallies.clone()),
-            false => RingFrame::of(page),
+    pub fn next(&self, timeline: &Timeline, revision: u32) -> RingFrame {
+        match Rc::ptr_eq(&self.frame, &timeline.frame) {
+            true => RingFrame::with_tallies(timeline, revision, self.tallies.clone()),
+            false => RingFrame::of(timeline, revision),
         }
     }
 
-    fn with_tallies(page: &RunPage, tallies: Rc<Tallies>) -> RingFrame {
-        let texts = (page.surface.revision, page.run.throttled_frame.told.clone());
+    fn with_tallies(timeline: &Timeline, revision: u32, tallies: Rc<Tallies>) -> RingFrame {
+        let texts = (revision, timeline.throttled_frame.told.clone());
         RingFrame {
-            frame: page.run.frame.clone(),
-            now: page.run.now,
-            lost: page.run.lost.clone(),
+            frame: timeline.frame.clone(),
+            now: timeline.now,
+            lost: timeline.lost.clone(),
             tallies,
             texts,
         }
     }
 
     /// Returns whether the ring may go on showing this frame. A change of role or term always shows at once.
-    pub fn may_stay(&self, page: &RunPage) -> bool {
-        let min_flight = page.run.min_visible_flight();
+    pub fn may_stay(&self, timeline: &Timeline, revision: u32) -> bool {
+        let min_flight = timeline.min_visible_flight();
         min_flight.0 > 0
-            && (page.run.now < self.now + CLOCK_INTERVAL || !page.run.throttled_frame.is_at(&page.run.frame))
-            && self.texts.0 == page.surface.revision
-            && Rc::ptr_eq(&self.texts.1, &page.run.throttled_frame.told)
-            && Rc::ptr_eq(&self.lost, &page.run.lost)
-            && differ_only_on_the_canvas(&self.frame.cluster, &page.run.frame.cluster, min_flight)
+            && (timeline.now < self.now + CLOCK_INTERVAL || !timeline.throttled_frame.is_at(&timeline.frame))
+            && self.texts.0 == revision
+            && Rc::ptr_eq(&self.texts.1, &timeline.throttled_frame.told)
+            && Rc::ptr_eq(&self.lost, &timeline.lost)
+            && differ_only_on_the_canvas(&self.frame.cluster, &timeline.frame.cluster, min_flight)
     }
 }
 

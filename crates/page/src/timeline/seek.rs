@@ -1,20 +1,15 @@
-//! Seeks through a run by event, turning point or time, and syncs the model with the player afterwards.
-
-use std::rc::Rc;
+//! Seeks through a run by event, turning point or time, in slices if the way is long.
 
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::facts;
-use crate::model::run::Run;
 use crate::raft::{Micros, Time};
 use crate::recording::timeline::Category;
 use crate::recording::{Moment, Player};
-use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventDetail, EventId};
+use crate::sim::event::EventId;
 use crate::story::turning::stops::{Outcome, Position, moment_of};
+use crate::timeline::Timeline;
 use crate::timeline::job::{self, EVENTS_PER_BATCH, Job, MAX_SLICE_EVENTS, MIN_FIRST_EVENTS};
-use crate::timeline::last_statement::last_event_id;
-use crate::timeline::lost::{LostMark, list_current_losses, lost_in};
 use crate::timeline::places;
 use crate::timeline::playback::{Pace, Pause};
 use crate::timeline::stop_search::{PressKind, StopSearch, WaitingPress};
@@ -28,16 +23,10 @@ pub(crate) const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
 const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
 
-const MAX_SHOWN_LOSSES: usize = 12;
-/// Except in real time, a lost message is shown until `MAX_LOSS_AGE` has passed or `MAX_LOSS_EVENTS` events have
-/// happened. The second limit matters when many events happen while the clock stands still.
-const MAX_LOSS_AGE: Micros = Micros::millis(14);
-const MAX_LOSS_EVENTS: usize = 16;
-
 /// The shortest flight for which a message is drawn in full: three frames.
 const MIN_VISIBLE_FLIGHT: Micros = Micros(50_000);
 
-impl Run {
+impl Timeline {
     /// Returns the real microseconds until the next event or text update.
     pub fn until_next(&self) -> f64 {
         let read = if self.throttled_frame.is_at(&self.frame) {
@@ -75,6 +64,7 @@ impl Run {
     pub(crate) fn seek_towards(&mut self, to: Moment) {
         let has_arrived = self.play_slice(to.at, MIN_FIRST_EVENTS);
         self.end_slice(to, has_arrived);
+        self.sync();
     }
 
     /// Goes on with an unfinished seek however long that takes, up to a limit of events. This is for a caller that can't wait
@@ -102,18 +92,24 @@ impl Run {
 
     /// Restores a run's playhead. A slice of its future is replayed first, so that the timeline of a short run is whole.
     pub fn restore(&mut self, now: Moment, latest: Time) {
+        self.restore_player(now, latest);
+        self.sync();
+    }
+
+    pub(super) fn restore_player(&mut self, now: Moment, latest: Time) {
         let is_unfinished = now.at < latest && !self.play_slice(latest, MIN_FIRST_EVENTS);
         self.latest = latest.max(now.at);
         if is_unfinished && self.player.now() < now.at {
             // A second slice in the same frame would make the page stand still for twice as long.
             self.set_seek_goal(Some(now));
         } else {
-            self.seek_towards(now);
+            let has_arrived = self.play_slice(now.at, MIN_FIRST_EVENTS);
+            self.end_slice(now, has_arrived);
         }
     }
 
-    /// Replays a slice of the future to rebuild the timeline, and returns to `here`.
-    pub(crate) fn rebuild_timeline(&mut self, here: Moment) {
+    /// Replays a slice of the future so that the player knows its turning points again, and returns to `here`.
+    pub(super) fn replay_future(&mut self, here: Moment) {
         if here.at < self.latest {
             self.play_slice(self.latest, MIN_FIRST_EVENTS);
         }
@@ -123,11 +119,34 @@ impl Run {
     /// Ends an unfinished seek before a user action. A target in the known run is reached first; otherwise the player stops
     /// short.
     pub(crate) fn finish_seek(&mut self) {
+        self.end_seek();
+        self.sync();
+    }
+
+    fn end_seek(&mut self) {
         if let Some(goal) = self.dragged_to().and(self.seek_target()) {
             self.player.go_to(goal);
             self.now = self.player.now();
         }
         self.set_seek_goal(None);
+    }
+
+    /// Moves the playhead at once, however far. Playback goes on as it was.
+    pub(crate) fn move_to(&mut self, moment: Moment) {
+        self.player.go_to(moment);
+        self.sync();
+    }
+
+    /// Like [`Timeline::move_to`], to just after an event.
+    pub(crate) fn move_to_event(&mut self, event: EventId) {
+        self.player.seek_event(event);
+        self.sync();
+    }
+
+    /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
+    /// playhead moves with the player instead.
+    pub(crate) fn dragged_to(&self) -> Option<Time> {
+        self.seek_goal().filter(|goal| *goal <= self.player.timeline().until())
     }
 
     /// Toggles playback. During a far seek, it stops the seek instead, and pauses.
@@ -154,9 +173,8 @@ impl Run {
     /// Pauses and ends any unfinished seek.
     fn prepare_seek(&mut self) {
         self.pause_to_look();
-        // After the seek, something else will be under the pointer.
-        self.hovered = None;
-        self.finish_seek();
+        self.changes.has_sought = true;
+        self.end_seek();
     }
 
     /// Steps forward or back by one event.
@@ -172,7 +190,7 @@ impl Run {
 
     /// Jumps to the next or previous automatic stop.
     pub(crate) fn go_to_turning_point(&mut self, direction: Direction) {
-        self.finish_seek();
+        self.end_seek();
         let outcome = self.search_stop(direction, PressKind::TurningPoint);
         self.jump_to_outcome(outcome);
     }
@@ -225,8 +243,8 @@ impl Run {
     /// Goes to a stop and shows its sentence. Without a sentence, the headline describes the whole cluster.
     pub(crate) fn go_to_stop(&mut self, position: Position, sentence: Option<String>) {
         self.go_to_event(moment_of(position));
-        self.viewport.is_panned = false;
-        self.guide.shows_events = sentence.is_some();
+        self.changes.has_reached_stop = true;
+        self.shows_event = sentence.is_some();
         if let Some(sentence) = sentence {
             self.caption.reword(self.now, sentence);
         }
@@ -248,21 +266,18 @@ impl Run {
     pub(crate) fn go_to_latest(&mut self) {
         self.prepare_seek();
         self.seek_towards(Moment::end_of(self.latest));
-        self.sync();
     }
 
     /// Seeks to `time`, after all events with that timestamp.
     pub fn seek(&mut self, time: Time) {
         self.prepare_seek();
         self.seek_towards(Moment::end_of(time));
-        self.sync();
     }
 
     /// Goes to a moment, and describes the event that led to it.
     pub(crate) fn go_to_event(&mut self, moment: Moment) {
         self.prepare_seek();
         self.seek_towards(moment);
-        self.sync();
         self.show_current_caption();
     }
 
@@ -284,7 +299,7 @@ impl Run {
     /// Seeks to a named position, or reports that it does not exist.
     pub(crate) fn go_to(&mut self, target: SeekTarget) {
         self.pause_to_look();
-        self.finish_seek();
+        self.end_seek();
         let result = match target {
             SeekTarget::Moment(time) => {
                 self.seek_towards(Moment::end_of(time.min(self.latest)));
@@ -366,56 +381,6 @@ impl Run {
         }
         Ok(())
     }
-
-    /// Brings the other fields up to date with the player's position.
-    pub fn sync(&mut self) {
-        if self.player.is_inside_line() {
-            self.leave_line();
-        }
-        self.now = self.dragged_to().unwrap_or_else(|| self.player.now());
-        self.latest = Time::max(self.latest, self.now);
-        // Once the run has had a leader, the initial speed-up stays off, even after seeking back.
-        if self.player.timeline().lanes.values().any(|lane| !lane.crowns.is_empty()) {
-            self.playback.end_fast_forward();
-        }
-        if self.is_batching {
-            return;
-        }
-        let frame = self.player.frame();
-        if Rc::ptr_eq(&frame, &self.frame) {
-            return;
-        }
-        let events = self.player.events();
-        let known = self.frame.event.as_ref().map(|event| event.id);
-        let fresh = &events[events.partition_point(|event| Some(event.id) <= known)..];
-        self.frame = frame;
-        match self.playback.is_in_real_time() && !self.is_within_segment() {
-            true => add_losses(&mut self.lost, fresh),
-            false => set_losses(&mut self.lost, events, &self.frame.cluster),
-        }
-        self.operation_log.0.borrow_mut().sync(events);
-        self.caption.update(&self.frame, events, self.playback.playing);
-        self.clear_stale_selection();
-    }
-
-    /// Moves the player from between the statements of one line, such as `kill S4 S5`, to the line's end. If the playhead
-    /// has just come from that end, the player goes to the line's start.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn leave_line(&mut self) {
-        let here = last_event_id(&self.player);
-        let goes_back =
-            self.frame.event.as_ref().is_some_and(|it| it.at == self.player.now() && it.id > here);
-        let step = if goes_back { Player::back } else { Player::step };
-        while self.player.is_inside_line() && step(&mut self.player) {}
-    }
-
-    /// Clears the selection if its item no longer exists, such as a delivered message.
-    fn clear_stale_selection(&mut self) {
-        if self.selection.is_some_and(|thing| !thing.exists_in(&self.frame, &self.player)) {
-            self.explanation = None;
-            self.selection = None;
-        }
-    }
 }
 
 /// Seeks to the last event before the first violation.
@@ -433,38 +398,5 @@ fn no_turning_point_message(direction: Direction, wanted: Category) -> String {
             phrase!("message.no_turn_ahead", what = what, n = MAX_LOOKAHEAD.0 / 1_000_000).to_string()
         }
         Direction::Back => phrase!("message.no_turn_before", what = what).to_string(),
-    }
-}
-
-/// Returns whether nothing is recorded after the playhead, not even in the same microsecond.
-pub fn is_present(run: &Run) -> bool {
-    let player = &run.player;
-    player.now() >= run.latest && player.executed_statement_count() == player.recording().acts.len()
-}
-
-/// Sets `lost` to the messages that were lost in the latest events. The result depends only on the run, so a paused
-/// picture looks the same however the user reached that moment.
-fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event], cluster: &Cluster) {
-    let (latest, now) =
-        (&events[events.len().saturating_sub(MAX_LOSS_EVENTS)..], events.last().map(|event| event.at));
-    let recent = &latest[latest.partition_point(|event| Some(event.at + MAX_LOSS_AGE) <= now)..];
-    let has_losses =
-        recent.iter().any(|event| event.news.iter().any(|it| matches!(it, EventDetail::Lost(..))));
-    let recent = if has_losses { list_current_losses(recent, cluster) } else { Vec::new() };
-    if **lost != recent {
-        *lost = Rc::new(recent);
-    }
-}
-
-/// Adds the messages that were lost in the `fresh` events, or clears the list if there are no such events. This is for
-/// playback in real time, where older losses must stay in the list because they are still fading out.
-fn add_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
-    let new = lost_in(fresh);
-    if !new.is_empty() {
-        let lost = Rc::make_mut(lost);
-        lost.extend(new);
-        lost.drain(..lost.len().saturating_sub(MAX_SHOWN_LOSSES));
-    } else if fresh.is_empty() {
-        *lost = Rc::default();
     }
 }

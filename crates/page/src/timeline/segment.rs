@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::features::lessons::stage::{Moment, StagedRun};
 use crate::raft::Time;
 use crate::raft::message::Message;
 use crate::recording::Player;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::Statement;
-use crate::story::turning::stops::moment_of;
+use crate::story::turning::stops::{Position, moment_of};
 use crate::words::{self, Weight};
 
 /// The shortest pause between two events, in microseconds of real time, before any speed-up.
@@ -35,9 +34,9 @@ const MAX_PLAYED_EVENTS: usize = 20_000;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Segment {
     /// Where it begins.
-    pub begin: Moment,
+    pub begin: Position,
     /// Where it ends.
-    pub end: Moment,
+    pub end: Position,
     /// The number of earlier notes at the time at which the segment begins.
     pub noted: usize,
     /// The factor, at most 1, by which pauses are shortened.
@@ -68,17 +67,8 @@ pub enum SegmentKind {
 }
 
 impl Segment {
-    /// Returns a step's segment, slowed down by the factor `slowed`.
-    pub fn of(staged: &StagedRun, slowed: u32) -> Segment {
-        let from = std::iter::once(staged.begin.0).chain(staged.events.iter().copied());
-        let to = staged.events.iter().copied().chain([staged.end.0]);
-        let whole: f64 = from.zip(to).map(|(from, to)| pause_between(from, to, slowed)).sum();
-        let pause_factor = (MAX_DURATION / whole).min(1.0);
-        Segment { end: staged.end, noted: staged.noted, pause_factor, ..Segment::empty(staged.begin) }
-    }
-
     /// Returns an empty segment at `here`.
-    pub fn empty(here: Moment) -> Segment {
+    pub fn empty(here: Position) -> Segment {
         Segment {
             begin: here,
             end: here,
@@ -93,7 +83,7 @@ impl Segment {
     }
 
     /// Returns the segment from the player's position to a stop; `None` if it is too long to be played.
-    pub(crate) fn to_stop(player: &Player, end: Moment, slowed: u32) -> Option<Segment> {
+    pub(crate) fn to_stop(player: &Player, end: Position, slowed: u32) -> Option<Segment> {
         let events = preview_events(player, end, MAX_PLAYED_EVENTS);
         let segment =
             Segment { end, kind: SegmentKind::Story, ..Segment::empty(player.time_and_event_count()) };
@@ -153,7 +143,7 @@ impl Segment {
     }
 
     /// Returns the segment shortened to `end`.
-    pub(crate) fn cut_at(self, end: Moment) -> Segment {
+    pub(crate) fn cut_at(self, end: Position) -> Segment {
         Segment { end, travelling: None, ..self }
     }
 
@@ -203,7 +193,7 @@ fn fit_pauses(from: Time, events: &[Event], slowed: u32) -> Vec<(EventId, f64)> 
 }
 
 /// Returns the events up to `end`, but stops after `max` events. It simulates a copy of the run.
-pub(crate) fn preview_events(player: &Player, end: Moment, max: usize) -> Vec<Event> {
+pub(crate) fn preview_events(player: &Player, end: Position, max: usize) -> Vec<Event> {
     let mut ahead = player.clone();
     let mut events = Vec::new();
     while ahead.time_and_event_count() < end && events.len() < max {
@@ -215,8 +205,15 @@ pub(crate) fn preview_events(player: &Player, end: Moment, max: usize) -> Vec<Ev
     events
 }
 
+/// Plays forward to a moment.
+pub(crate) fn play_to(player: &mut Player, moment: Position) {
+    while player.time_and_event_count() < moment {
+        step_towards(player, moment);
+    }
+}
+
 /// Plays the next event, or moves to `end` if none comes before it.
-pub(crate) fn step_towards(player: &mut Player, end: Moment) {
+pub(crate) fn step_towards(player: &mut Player, end: Position) {
     if end.1 == 0 && player.next_at() == Some(end.0) {
         player.go_to(moment_of(end));
     } else if !(player.next_at().is_some_and(|at| at <= end.0) && player.step()) {

@@ -56,7 +56,7 @@ pub(crate) fn describe_for_footer(page: &RunPage) -> Option<String> {
 fn list_pieces(page: &RunPage, names_rules_off: bool) -> Vec<Piece> {
     let Some(lesson_state) = page.lesson().filter(|lesson| lesson.is_loaded()) else { return Vec::new() };
     let mut pieces = Vec::new();
-    for (rule, is_on) in options::list_rules(lesson_state, &page.run.frame.cluster) {
+    for (rule, is_on) in options::list_rules(lesson_state, &page.run.timeline.frame().cluster) {
         let words = match is_on {
             true => phrase!("lesson.options.rule_on", rule = name_rule(rule)),
             false if names_rules_off => phrase!("lesson.options.rule_off", rule = name_rule(rule)),
@@ -64,7 +64,8 @@ fn list_pieces(page: &RunPage, names_rules_off: bool) -> Vec<Piece> {
         };
         pieces.push(Piece::Words(words.to_string()));
     }
-    pieces.extend(options::list(lesson_state, &page.run.frame.cluster).into_iter().map(name_option));
+    pieces
+        .extend(options::list(lesson_state, &page.run.timeline.frame().cluster).into_iter().map(name_option));
     let opening = match (lesson_state.at.begins_new_run && !lesson_state.at.away, pieces.is_empty()) {
         (true, true) => Piece::Words(phrase!("lesson.options.new_run").to_string()),
         (true, false) => Piece::Words(phrase!("lesson.options.in_new_run").to_string()),

@@ -19,7 +19,8 @@ const MAX_DATA_CHARS: usize = 12;
 pub(crate) fn list(page: &RunPage) -> Vec<(ServerId, Vec<Line>)> {
     let step = page.lesson().filter(|lesson| lesson.is_staged()).and_then(|lesson| lesson.step());
     let Some(reading) = step.and_then(|step| step.view.as_ref()?.labels) else { return Vec::new() };
-    let hosts = || page.run.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+    let hosts =
+        || page.run.timeline.frame().cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     let highest_commit = hosts().map(|host| host.server.commit_index).max();
     let mut labels = Vec::new();
     for host in hosts() {
@@ -31,8 +32,10 @@ pub(crate) fn list(page: &RunPage) -> Vec<(ServerId, Vec<Line>)> {
                 vec![line(format!("commitIndex {}", server.commit_index))]
             }
             Reading::Data => vec![describe_data(&host.store)],
-            Reading::Deleted => describe_deletion(page.run.player.events(), server.id, server.is_leader()),
-            Reading::NextIndex => describe_back_ups(page.run.player.events(), server.id),
+            Reading::Deleted => {
+                describe_deletion(page.run.timeline.player().events(), server.id, server.is_leader())
+            }
+            Reading::NextIndex => describe_back_ups(page.run.timeline.player().events(), server.id),
         };
         if !lines.is_empty() {
             labels.push((server.id, lines));

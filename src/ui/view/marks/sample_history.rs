@@ -32,7 +32,7 @@ const SCRIPT: [&str; 17] = [
 
 /// Draws the whole sample run at this level of detail, as it would look in an exported file.
 pub fn view(level: Level) -> Html {
-    let player = sample_run().activity().run().expect("the sample is a run").player.clone();
+    let player = sample_run().activity().run().expect("the sample is a run").timeline.player().clone();
     let drawing = draw_events(
         &player,
         EventId(0)..=player.timeline().last(),
@@ -61,7 +61,7 @@ mod tests {
     #[test]
     fn the_sample_run_has_every_kind_of_turning_point() {
         let model = sample_run();
-        let turns = &model.run().player.timeline().turns;
+        let turns = &model.run().timeline.player().timeline().turns;
         for sort in [
             Category::Election,
             Category::Crash,
@@ -73,9 +73,10 @@ mod tests {
             assert!(turns.iter().any(|turn| turn.kind.category() == sort), "{sort:?}");
         }
         assert!(
-            !model.run().playback.playing && !model.run().caption.told.text.starts_with("Refused"),
+            !model.run().timeline.playback().playing
+                && !model.run().timeline.caption().told.text.starts_with("Refused"),
             "{:?}",
-            model.run().caption.told
+            model.run().timeline.caption().told
         );
     }
 }

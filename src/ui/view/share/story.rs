@@ -234,7 +234,7 @@ impl Job {
 
     fn title(&self, page: &RunPage, stop: usize) -> Title {
         let name = stops::of_notes(page).0.title;
-        let time = clock::seconds(page.run.now);
+        let time = clock::seconds(page.run.timeline.now());
         Title { text: format!("{name} · {stop} / {} · {time}", self.count), ..Title::of(page.run, None) }
     }
 }

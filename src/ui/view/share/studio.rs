@@ -76,8 +76,10 @@ impl Studio {
     /// Returns the model's ring; `None` once the studio is closed.
     pub async fn draw_ring(&self, page: &RunPage<'_>, shot: &Shot) -> Option<Drawing> {
         self.wait_until(|| self.0.show.borrow().is_some()).await?;
-        let RingFrame { frame, now, lost, tallies, .. } = RingFrame::of(page);
-        let travelling = page.run.segment.as_ref().and_then(|stretch| stretch.travelling(&page.run.player));
+        let RingFrame { frame, now, lost, tallies, .. } =
+            RingFrame::of(&page.run.timeline, page.surface.revision);
+        let travelling =
+            page.run.timeline.segment().and_then(|stretch| stretch.travelling(page.run.timeline.player()));
         self.0.motion.move_to(DisplayTime { now, travelling, ..DisplayTime::default() });
         self.0.is_drawn.set(false);
         let show = self.0.show.borrow().clone()?;

@@ -34,7 +34,7 @@ pub(crate) fn asides(page: &RunPage, subject: SlideSubject, send: &Callback<Msg>
 
 /// Returns whether a log has a new leader's empty entry. The empty entries of `given` stand for any command.
 fn has_flags(page: &RunPage) -> bool {
-    let mut logs = page.run.frame.cluster.machines.values().map(|machine| machine.log());
-    page.run.player.recording().setup.given.iter().all(|given| given.log.is_empty())
+    let mut logs = page.run.timeline.frame().cluster.machines.values().map(|machine| machine.log());
+    page.run.timeline.player().recording().setup.given.iter().all(|given| given.log.is_empty())
         && logs.any(|log| log.iter().any(|(_, entry)| entry.payload == Payload::Noop))
 }

@@ -13,12 +13,12 @@ use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::features::guide;
 use crate::ui::state::features::slide::is_open as is_slide;
-use crate::ui::state::features::stage::state::SkipTarget;
 use crate::ui::state::features::story::notes;
 use crate::ui::state::model::action::{Action, TimeAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
+use crate::ui::state::timeline::job::SkipTarget;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
@@ -46,18 +46,18 @@ const MAX_BRIEF_LETTERS: usize = 38;
 const MIN_TABLE_HEIGHT: f64 = 60.0;
 
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let has_deadlines = facts::has_deadlines(&page.run.frame.cluster);
+    let has_deadlines = facts::has_deadlines(&page.run.timeline.frame().cluster);
     let expiry = Expiry {
-        now: if has_deadlines { page.run.player.now() } else { Time(0) },
+        now: if has_deadlines { page.run.timeline.player().now() } else { Time(0) },
         can_skip: has_deadlines && expires_by_itself(page),
-        skip: page.run.skip().map(|skip| skip.target),
+        skip: page.run.timeline.skip().map(|skip| skip.target),
     };
-    html! { <DataSheet moment={Moment(page.run.frame.clone())} quiz={page.is_asking()} is_slide={is_slide(page)} has_example={guide::begins_with_idle_write(page.run)} {expiry} send={send.clone()} /> }
+    html! { <DataSheet moment={Moment(page.run.timeline.frame().clone())} quiz={page.is_asking()} is_slide={is_slide(page)} has_example={guide::begins_with_idle_write(page.run)} {expiry} send={send.clone()} /> }
 }
 
 /// Returns whether the keys of the visitor's own run expire while time passes. A leader needs its timers for that.
 fn expires_by_itself(page: &RunPage) -> bool {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let settings = &cluster.settings;
     page.policy().leaves_time_to_visitor()
         && !notes::are_told(page)

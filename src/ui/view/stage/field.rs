@@ -53,8 +53,8 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         .lesson()
         .and_then(|lesson| lesson.task())
         .map(|_| page.lesson().and_then(|lesson| lesson.at.outlook.client).unwrap_or(ClientId(1)));
-    let targets = queue::target(&page.run.stage, &page.run.frame.cluster)
-        .zip(queue::other_target(&page.run.stage, &page.run.frame.cluster))
+    let targets = queue::target(&page.run.stage, &page.run.timeline.frame().cluster)
+        .zip(queue::other_target(&page.run.stage, &page.run.timeline.frame().cluster))
         .filter(|_| page.lesson().is_none() && !page.visitor.runs_lines_exactly);
     // A class must still see the answers while the lecturer corrects a mistake.
     let has_answers =
@@ -336,7 +336,7 @@ fn task_topics(page: &Page, send: &Callback<Msg>) -> Html {
 }
 
 fn overview(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let add = format!("add [{}]", page.run.stage.unused_server(&page.run.frame.cluster));
+    let add = format!("add [{}]", page.run.stage.unused_server(&page.run.timeline.frame().cluster));
     let topics: [(_, &[&str]); 6] = [
         (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),

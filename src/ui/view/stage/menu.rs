@@ -33,7 +33,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let Some(menu) = menu::open(page).filter(|_| page.comparison_shown().is_none()) else {
         return Html::default();
     };
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let sentence = match menu.subject {
         Selection::Message(id) => cluster.network.in_flight.get(&id).map(|it| {
             menu::explain_refusal(page, &it.packet)

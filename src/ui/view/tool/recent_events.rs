@@ -30,11 +30,11 @@ impl PartialEq for Props {
 }
 
 pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let is_busy = page.run.playback.playing && !page.run.frame.cluster.loads.is_empty();
+    let is_busy = page.run.timeline.playback().playing && !page.run.timeline.frame().cluster.loads.is_empty();
     let interval = is_busy.then(|| ((page.services.stopwatch)() / REFRESH_INTERVAL_MS) as u64);
     let events = events::Props {
         listing: page.run.event_list.clone(),
-        moment: Moment(page.run.frame.clone()),
+        moment: Moment(page.run.timeline.frame().clone()),
         send: send.clone(),
     };
     html! { <RecentEvents {events} {interval} /> }

@@ -31,7 +31,7 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
             </fieldset>
         }
     };
-    let moment = || Moment(page.run.frame.clone());
+    let moment = || Moment(page.run.timeline.frame().clone());
     let faults = || {
         unless_locked(
             Lock::Faults,

@@ -44,8 +44,8 @@ fn join(parts: impl IntoIterator<Item = String>, gap: &str) -> String {
 }
 
 pub(super) fn all(page: &RunPage) -> String {
-    let frame = &page.run.frame;
-    let events = page.run.player.events();
+    let frame = page.run.timeline.frame();
+    let events = page.run.timeline.player().events();
     let narration = story::narrate_run(&frame.cluster, &frame.violations, events);
     let advice = guide::advise(page).and_then(|(_, card)| card);
     let second_line = guide::second_line::choose(page, &narration, advice.as_ref(), &[]);
@@ -55,7 +55,7 @@ pub(super) fn all(page: &RunPage) -> String {
         section("headline", [narration.headline]),
         section("line", [second_line.text]),
         section("status", [format!("{} {}", narration.verdict, narration.meaning)]),
-        section("event", [page.run.caption.told.text.clone()]),
+        section("event", [page.run.timeline.caption().told.text.clone()]),
         section("card", card(page)),
         section("answers", field(page)),
         section("commands", commands(page)),
@@ -75,7 +75,8 @@ pub(super) fn explain_party(page: &RunPage, name: &str) -> String {
         Some(number) => Subject::Client(ClientId(number.parse().unwrap())),
         None => Subject::Role(parse_server(name)),
     };
-    let answer = why::why(&page.run.frame.cluster, page.run.player.events(), subject).unwrap();
+    let answer =
+        why::why(&page.run.timeline.frame().cluster, page.run.timeline.player().events(), subject).unwrap();
     let mut lines = vec![answer.sentence];
     lines.extend(answer.explanation.into_iter().flat_map(|it| explain(page, &it.into())));
     lines.extend(answer.steps.iter().rev().take(2).rev().map(|step| format!("- {}", step.text)));
@@ -83,14 +84,16 @@ pub(super) fn explain_party(page: &RunPage, name: &str) -> String {
 }
 
 pub(super) fn roles_in_paper_words(run: &Run) -> String {
-    let table = LogTable::of(&run.frame.cluster, Room { has_paper_words: true, ..room() });
+    let table = LogTable::of(&run.timeline.frame().cluster, Room { has_paper_words: true, ..room() });
     let rows = table.groups.iter().flat_map(|group| &group.rows);
     section("roles", [join(rows.map(|row| format!("{} {}", row.servers[0], row.role)), ", ")])
 }
 
 fn explain(page: &RunPage, diagnosis: &Diagnosis) -> Vec<String> {
     let mut lines = vec![diagnosis.reason.cause.clone(), diagnosis.reason.consequence.clone()];
-    for repair in guide::short_answer::propose_repairs(page, diagnosis).try_on(&page.run.frame.cluster) {
+    for repair in
+        guide::short_answer::propose_repairs(page, diagnosis).try_on(&page.run.timeline.frame().cluster)
+    {
         let button = join(repair.statements.iter().map(|statement| format!("[{statement}]")), " ");
         lines.extend([repair.text, button, repair.remark]);
     }
@@ -98,7 +101,7 @@ fn explain(page: &RunPage, diagnosis: &Diagnosis) -> Vec<String> {
 }
 
 fn card(page: &RunPage) -> Vec<String> {
-    let next = story::next(&page.run.frame.cluster, &page.run.guide.tried);
+    let next = story::next(&page.run.timeline.frame().cluster, &page.run.guide.tried);
     let Some(card) = guide::card(page, &next) else { return Vec::new() };
     let buttons = card.buttons.iter().map(|button| format!("[{}]", button.label));
     vec![
@@ -121,7 +124,7 @@ fn field(page: &RunPage) -> Vec<String> {
 }
 
 fn ring(run: &Run) -> Vec<String> {
-    let (_, labels) = lay_out(&run.player, RING, true);
+    let (_, labels) = lay_out(run.timeline.player(), RING, true);
     let text = |line: &Line| match line {
         Line::Title(text)
         | Line::Crowned(text)
@@ -132,12 +135,12 @@ fn ring(run: &Run) -> Vec<String> {
         Line::Term(_) | Line::Count(_) | Line::Gauge(_) => String::new(),
     };
     let mut lines = Vec::new();
-    for id in run.frame.cluster.machines.keys() {
+    for id in run.timeline.frame().cluster.machines.keys() {
         let own = labels.iter().filter(|label| label.server == *id);
         let words = join(own.flat_map(|label| &label.lines).map(text), " / ");
         lines.extend((!words.is_empty()).then(|| format!("{id} {words}")));
     }
-    let signs = sides(&run.frame.cluster)
+    let signs = sides(&run.timeline.frame().cluster)
         .into_iter()
         .map(|side| format!("side of {}: {}, {}", side.servers[0], side.verdict, side.reason));
     lines.push(join(signs, " | "));
@@ -208,14 +211,14 @@ fn logs(run: &Run) -> Vec<String> {
         LogCell::Entry { term, .. } => term.to_string(),
     };
     let mut lines = Vec::new();
-    let table = LogTable::of(&run.frame.cluster, room());
+    let table = LogTable::of(&run.timeline.frame().cluster, room());
     lines.extend(
         table.repeats.iter().map(|it| format!("{} repeats {}: {:?}", it.index, it.original, it.effect)),
     );
     let lost = table.lost.iter().flatten().map(|it| format!("lost: entry {} of term {}", it.index, it.term));
     lines.push(join(lost, " | "));
-    let counts = Tallies::of(&run.frame.cluster, run.player.events()).counts;
-    let notes = list_notes(&run.frame.cluster, &counts, None);
+    let counts = Tallies::of(&run.timeline.frame().cluster, run.timeline.player().events()).counts;
+    let notes = list_notes(&run.timeline.frame().cluster, &counts, None);
     for group in table.groups {
         let own = notes.iter().filter(|note| group.rows.iter().any(|row| row.servers.contains(&note.server)));
         let with_snapshot = group.rows.iter().filter(|row| !row.snapshot_data.is_empty());
@@ -233,8 +236,8 @@ fn logs(run: &Run) -> Vec<String> {
 }
 
 fn history(run: &Run) -> String {
-    let Some(event) = &run.frame.event else { return String::new() };
-    let sheet = Sheet::open(&run.player, Style::default(), event.id, 0);
+    let Some(event) = &run.timeline.frame().event else { return String::new() };
+    let sheet = Sheet::open(run.timeline.player(), Style::default(), event.id, 0);
     let labels = Vec::from_iter(sheet.figure().captions());
     join(labels[labels.len().saturating_sub(MAX_LABELS)..].iter().map(|it| it.lines.join(", ")), " | ")
 }
@@ -250,7 +253,7 @@ fn commands(page: &RunPage) -> Vec<String> {
 
 /// Prints each client's latest call.
 fn clients(run: &Run) -> Vec<String> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let mut lines = Vec::new();
     for (id, call) in cluster.clients.values().filter_map(|client| Some((client.id, client.latest()?))) {
         let (answer, more) = describe_call(call);

@@ -18,11 +18,11 @@ use crate::words::with_gap;
 /// Draws the repairs. A trial holds for one moment, so while a simulated run plays, a button that pauses it takes their place.
 pub(super) fn view(page: &RunPage, diagnosis: &Diagnosis, send: &Callback<Msg>) -> Html {
     let proposals = propose_repairs(page, diagnosis);
-    if proposals.need_trial() && page.run.playback.playing && !page.run.is_live() {
+    if proposals.need_trial() && page.run.timeline.playback().playing && !page.run.timeline.is_live() {
         return draw_question(Action::Tool(ToolAction::Explain), send);
     }
     let offers_new_run = offers_new_run(page, &diagnosis.reason);
-    html! { <TriedRepairs moment={Moment(page.run.frame.clone())} {proposals} {offers_new_run} send={send.clone()} /> }
+    html! { <TriedRepairs moment={Moment(page.run.timeline.frame().clone())} {proposals} {offers_new_run} send={send.clone()} /> }
 }
 
 /// Draws a button that asks for the repairs with `msg`.

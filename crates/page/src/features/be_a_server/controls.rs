@@ -189,7 +189,7 @@ fn open_mistake(cx: &mut Context, case: &Case) {
         return;
     };
     let mut run = Box::new(Run::new(player));
-    run.restore(BEGINNING, end);
+    run.timeline.restore(BEGINNING, end);
     run.name = cx.visitor.saved_runs.unique_name(&phrase!("decide.story", n = case.number).to_string());
     cx.request(Request::Open(Activity::Run(run, Role::Story(Story::Mistake(case.number)))));
 }

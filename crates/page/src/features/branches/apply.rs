@@ -34,8 +34,6 @@ pub struct Fork {
 
 /// Applies a statement at the playhead. In the past or in a real run this creates a branch, unless it is a note.
 ///
-/// Only the player has the new events afterwards. The caller must sync the model with it.
-///
 /// # Errors
 ///
 /// Why the statement was refused.
@@ -46,8 +44,8 @@ pub(crate) fn simulate(
     statement: &Statement,
     line: CommandLine,
 ) -> Result<RunChange, String> {
-    run.finish_seek();
-    let was_real = run.player.checked().cluster.is_replay();
+    run.timeline.finish_seek();
+    let was_real = run.timeline.player().checked().cluster.is_replay();
     if was_real
         && run.script.is_none()
         && matches!(statement, Statement::Real(event) if **event != RealEvent::Off)
@@ -56,15 +54,14 @@ pub(crate) fn simulate(
     }
     let departure = Departure::of(&cx.page(run, role), statement);
     branches::push_step(run, role, cx);
-    let before = last_event_id(&run.player);
+    let before = last_event_id(run.timeline.player());
     let done = match statement {
         Statement::Note(text) => notes::insert(run, text),
-        _ => run.player.act_as(statement.clone(), line.clone()),
+        _ => run.timeline.act(statement.clone(), line.clone()),
     };
     cx.screen.notice = None;
     if let Err(why) = done {
         branches::discard_step(run, role);
-        cx.save();
         return Err(why.to_string());
     }
     let fork = departure.map(|departure| departure.fork(run, role, cx, statement));
@@ -75,14 +72,14 @@ pub(crate) fn simulate(
 
 /// Gives the statement that has just run its line.
 fn record_line(run: &mut Run, mut line: CommandLine) {
-    let position = run.player.executed_statement_count() - 1;
-    let recorded = &run.player.recording().acts;
+    let position = run.timeline.player().executed_statement_count() - 1;
+    let recorded = &run.timeline.player().recording().acts;
     line.text.take_if(|text| *text == spelling::print(&recorded[position].statement));
     // A caption may stand before other statements, which stay.
     if position + 1 == recorded.len() {
         run.output_mut().enter_at(position);
     }
-    run.player.set_line(position, line);
+    run.timeline.set_line(position, line);
     run.transcript.first_new_statement.get_or_insert(position);
 }
 
@@ -98,17 +95,18 @@ pub(crate) fn enqueue(
     let departure = Departure::of(&cx.page(run, role), statement);
     branches::push_step(run, role, cx);
     let fork = departure.map(|departure| {
-        run.player.end_here();
+        run.timeline.end_here();
         cx.screen.notice = None;
         departure.fork(run, role, cx, statement)
     });
-    let recording = run.player.recording();
-    let simultaneous = recording.count_before(run.now)..run.player.executed_statement_count();
+    let recording = run.timeline.player().recording();
+    let simultaneous =
+        recording.count_before(run.timeline.now())..run.timeline.player().executed_statement_count();
     let after = simultaneous
         .filter(|position| !matches!(recording.acts[*position].statement, Statement::Note(_)))
         .count();
     let turn = Some(Turn { after: after as u32, number: run.stage.queue.next_id() as u32 });
-    run.stage.queue.push(statement.clone(), CommandLine { turn, ..line }, run.now);
+    run.stage.queue.push(statement.clone(), CommandLine { turn, ..line }, run.timeline.now());
     branches::record_playhead(run);
     fork
 }
@@ -121,8 +119,9 @@ pub(crate) fn begins_branch(page: &RunPage) -> bool {
             || page.surface.is_presenting && is_item_without_captions(page)
     };
     page.run.step_scope != StepScope::Releasing
-        && (page.run.script.is_none() && (page.run.player.checked().cluster.is_replay() || leaves_story())
-            || page.run.now < page.run.latest
+        && (page.run.script.is_none()
+            && (page.run.timeline.player().checked().cluster.is_replay() || leaves_story())
+            || page.run.timeline.now() < page.run.timeline.latest()
             || has_simultaneous_statement_ahead(page.run))
 }
 
@@ -145,7 +144,7 @@ impl Departure {
             playhead: page.run.listing().playhead,
             later_lines: (!are_told(page) && !is_item_without_captions(page))
                 .then(|| page.run.listing().copy_later_lines()),
-            was_real: page.run.player.checked().cluster.is_replay(),
+            was_real: page.run.timeline.player().checked().cluster.is_replay(),
             story: find_story_to_keep(page),
         })
     }
@@ -155,7 +154,6 @@ impl Departure {
         if let Some(story) = self.story {
             run.branches.mark_what_if(story);
         }
-        run.latest = run.now;
         let output = run.output_mut();
         match self.later_lines {
             Some(lines) => output.strike_out_after(self.playhead, lines),
@@ -168,14 +166,13 @@ impl Departure {
 
 /// Returns whether the next event is a statement with the same timestamp as the playhead.
 fn has_simultaneous_statement_ahead(run: &Run) -> bool {
-    let next = run.player.kept_events().get(run.player.events().len());
-    next.is_some_and(|next| next.at == run.now && next.user_statement().is_some())
+    let next = run.timeline.player().kept_events().get(run.timeline.player().events().len());
+    next.is_some_and(|next| next.at == run.timeline.now() && next.user_statement().is_some())
 }
 
 /// Shows in the caption why a statement was refused, and returns that reason.
 pub fn refuse(run: &mut Run, why: String) -> String {
-    run.caption.refuse(run.now, &why);
+    run.timeline.refuse(&why);
     run.last_statement.refused = Some(why.clone());
-    run.sync();
     why
 }

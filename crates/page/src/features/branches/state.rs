@@ -21,6 +21,8 @@ pub struct Branches {
     pub unknown_comments: String,
     /// Whether Undo has taken back the whole "what if" in a lesson's step.
     pub is_step_again: bool,
+    /// Whether an action that can be undone has happened since the shell last looked.
+    pub has_new_step: bool,
 }
 
 impl Branches {

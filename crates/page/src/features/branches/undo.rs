@@ -8,7 +8,6 @@ use crate::features::branches::state::{Branch, Branches, MAX_UNDO_STEPS, StepSco
 use crate::features::commands::console::line::LineContent;
 use crate::features::lessons::place::SolutionState;
 use crate::features::lessons::state::LessonAction;
-use crate::features::real_servers::state::Tracking;
 use crate::features::runs::pending::{self, UndoPosition};
 use crate::features::runs::state::hash_text;
 use crate::model::activity::{Move, Role};
@@ -26,10 +25,10 @@ impl UndoStep {
         UndoStep {
             branches: run.branches.all.clone(),
             open: run.branches.open,
-            run: Rc::new(run.player.recording().clone()),
-            now: run.moment(),
-            latest: run.latest,
-            origin: run.player.origin(),
+            run: Rc::new(run.timeline.player().recording().clone()),
+            now: run.timeline.moment(),
+            latest: run.timeline.latest(),
+            origin: run.timeline.player().origin(),
             playhead_after: None,
             console: run.output.clone(),
             queue: run.stage.queue.clone(),
@@ -48,7 +47,7 @@ pub(crate) fn discard_step(run: &mut Run, role: &Role) {
         StepScope::Begun => run.step_scope = StepScope::Empty,
         StepScope::Empty | StepScope::Filled | StepScope::Releasing => return,
     }
-    if !run.is_batching
+    if !run.timeline.is_batching()
         && let Some(step) = run.branches.undo_stack.pop()
     {
         run.branches.is_step_again = step.is_step && role.is_away();
@@ -57,8 +56,8 @@ pub(crate) fn discard_step(run: &mut Run, role: &Role) {
 
 /// Records where the latest action left the playhead, so that redo can return there.
 pub(crate) fn record_playhead(run: &mut Run) {
-    let here = run.moment();
-    let is_own = !run.is_batching && run.step_scope != StepScope::Releasing;
+    let here = run.timeline.moment();
+    let is_own = !run.timeline.is_batching() && run.step_scope != StepScope::Releasing;
     if let Some(before) = run.branches.undo_stack.last_mut().filter(|_| is_own) {
         before.playhead_after = Some(here);
     }
@@ -83,7 +82,8 @@ fn begins_step(scope: &mut StepScope) -> bool {
 
 /// Pushes an undo step, unless the message that is being applied has one. Call this before an action that can be undone.
 pub(crate) fn push_step(run: &mut Run, role: &Role, cx: &mut Context) {
-    if run.is_batching || !begins_step(&mut run.step_scope) {
+    run.branches.has_new_step = true;
+    if run.timeline.is_batching() || !begins_step(&mut run.step_scope) {
         run.branches.is_step_again = false;
         return;
     }
@@ -109,7 +109,7 @@ pub(crate) fn replace_run<T>(
     cx: &mut Context,
     begin: impl FnOnce(&mut Run, &mut Role, &mut Context) -> T,
 ) -> T {
-    if role.is_staged() || run.is_batching {
+    if role.is_staged() || run.timeline.is_batching() {
         return begin(run, role, cx);
     }
     let (before, mut done) = (UndoStep::of(run, role.is_staged()), run.branches.undo_stack.clone());
@@ -136,7 +136,7 @@ pub(crate) fn has_written_words(run: &Run) -> bool {
     let runs = before.branches.iter().map(|branch| &*branch.run).chain([&*before.run]);
     let earlier: BTreeSet<&str> = runs.flat_map(list_captions).collect();
     before.branches.iter().any(is_renamed)
-        || list_captions(run.player.recording()).any(|caption| !earlier.contains(caption))
+        || list_captions(run.timeline.player().recording()).any(|caption| !earlier.contains(caption))
 }
 
 fn list_captions(run: &Recording) -> impl Iterator<Item = &str> {
@@ -204,26 +204,18 @@ fn restore(run: &mut Run, role: &Role, cx: &mut Context, state: UndoStep) {
 
 /// Loads the recording, console and playhead from `state`, and resets the views.
 pub(crate) fn load_state(run: &mut Run, cx: &mut Context, state: &UndoStep) {
-    run.playback.pause(Pause::Waiting);
+    run.timeline.playback_mut().pause(Pause::Waiting);
     cx.screen.notice = None;
-    run.tracking = Tracking::Off;
+
     run.output = state.console.clone();
     run.stage.queue = state.queue.clone();
-    if let Err(refused) = run.player.switch_recording((*state.run).clone()) {
+    if let Err(refused) =
+        run.timeline.load((*state.run).clone(), state.origin.clone(), state.now, state.latest)
+    {
         return run.print(LineContent::Remark(refused.to_string()));
     }
-    run.player.set_origin(state.origin.clone());
     run.told_of_origin = false;
-    run.restore(state.now, state.latest);
-    run.frame = run.player.frame();
-    run.caption = Default::default();
-    run.caption.update(&run.frame, run.player.events(), false);
-    run.operation_log = Default::default();
-    run.lost = Rc::default();
     run.selection = None;
     run.explanation = None;
-    run.sync();
-    run.operation_log.0.borrow_mut().sync(run.player.events());
     run.viewport.doubt();
-    cx.save();
 }

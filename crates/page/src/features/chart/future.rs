@@ -13,8 +13,8 @@ use crate::timeline::job::{self, EVENTS_PER_BATCH};
 pub(crate) fn is_missing(page: &RunPage) -> bool {
     let run = page.run;
     matches!(page.role, Role::FreePlay)
-        && run.player.timeline().until() < run.latest
-        && run.job.is_none()
+        && run.timeline.player().timeline().until() < run.timeline.latest()
+        && run.timeline.job().is_none()
         && (page.shows_chart()
             || page.screen.tool() == Some(Tool::Figures)
             || matches!(page.screen.dialog, Some(Dialog::Share | Dialog::Picture)))
@@ -27,20 +27,24 @@ pub(super) fn find_record(run: &Run) -> Option<&ClientRecord> {
 }
 
 fn find_current(run: &Run) -> Option<&ReplayedFuture> {
-    run.chart.future.as_ref().filter(|it| (it.edition, it.end) == (run.player.edition(), run.latest))
+    run.chart
+        .future
+        .as_ref()
+        .filter(|it| (it.edition, it.end) == (run.timeline.player().edition(), run.timeline.latest()))
 }
 
 /// Does one frame's part of the replay.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn play_slice(run: &mut Run) {
-    let end = run.latest;
+    let end = run.timeline.latest();
     let is_current = find_current(run).is_some();
     let begun = run.chart.future.take().filter(|_| is_current).and_then(|future| future.player);
-    let mut player = begun.unwrap_or_else(|| Box::new(run.player.clone()));
-    let is_done = job::play_slice(run.stopwatch, EVENTS_PER_BATCH, &mut |max| player.seek_towards(end, max));
+    let mut player = begun.unwrap_or_else(|| Box::new(run.timeline.player().clone()));
+    let is_done =
+        job::play_slice(run.timeline.stopwatch(), EVENTS_PER_BATCH, &mut |max| player.seek_towards(end, max));
     let mut record = player.known_clients().clone();
     record.advance_to(player.now());
     let player = (!is_done).then_some(player);
-    run.chart.future = Some(ReplayedFuture { edition: run.player.edition(), end, player, record });
+    run.chart.future = Some(ReplayedFuture { edition: run.timeline.player().edition(), end, player, record });
     run.chart.scene = None;
 }

@@ -47,7 +47,7 @@ const ANY_WRITE: &str = "INCR writes";
 /// Returns the answers to the newest commands, newest first. A command that still waits in the queue counts from when it was
 /// entered.
 pub fn latest(page: &RunPage) -> Vec<Answer> {
-    let recording = page.run.player.recording();
+    let recording = page.run.timeline.player().recording();
     let mut answers = Vec::new();
     for waiting in page.run.stage.queue.commands().rev().take(MAX_ANSWERS) {
         let rank = Rank::of_queued(recording, waiting.entered_at, waiting.line.turn);
@@ -121,7 +121,7 @@ pub fn describe_unlisted(page: &RunPage) -> Option<String> {
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn of_waiting(run: &Run, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let scene = Scene::of(cluster);
     let detail = waiting::describe(&run.stage, cluster, statement);
     Answer {
@@ -150,7 +150,7 @@ fn print_statement(statement: &Statement) -> String {
 /// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn of_command(page: &RunPage, command: &Listed) -> Answer {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let has_outcome = command.has_answer() && !command.is_later && !command.is_undone;
     let mut answer = if has_outcome { describe_outcome(page.run, command) } else { Answer::default() };
     answer.is_typed = command.is_typed();
@@ -183,10 +183,10 @@ fn is_sent_again(run: &Run, command: &Listed) -> bool {
     else {
         return false;
     };
-    let call = find_call(run, line.positions.start, find_event(&run.player, line.first()));
+    let call = find_call(run, line.positions.start, find_event(run.timeline.player(), line.first()));
     let ended_at = call.and_then(|call| Some(call.end.as_ref()?.at));
-    let count = run.player.executed_statement_count().saturating_sub(line.positions.end);
-    let later = run.player.recording().acts.from(line.positions.end).take(count);
+    let count = run.timeline.player().executed_statement_count().saturating_sub(line.positions.end);
+    let later = run.timeline.player().recording().acts.from(line.positions.end).take(count);
     let later = later.filter(|act| Some(act.at) >= ended_at).map(|act| &act.statement);
     later
         .chain(run.stage.queue.commands().map(|waiting| &waiting.statement))
@@ -225,7 +225,9 @@ fn asks_lonely_leader(cluster: &Cluster, call: &Call) -> bool {
 fn describe_outcome(run: &Run, command: &Listed) -> Answer {
     let outcome = match &command.source {
         Source::Recorded(line) => of_recorded(run, line, command),
-        Source::Unrecorded(unrecorded) => of_unrecorded(&run.frame.cluster, unrecorded, command.at),
+        Source::Unrecorded(unrecorded) => {
+            of_unrecorded(&run.timeline.frame().cluster, unrecorded, command.at)
+        }
         Source::Output(_) => None,
     };
     outcome.unwrap_or_else(|| result(phrase!("result.done")))
@@ -236,9 +238,9 @@ fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answe
     if let Some(why) = line.positions.clone().find_map(|position| find_refusal(run, position)) {
         return Some(refusal(phrase!("result.refused"), &why));
     }
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let statement = command.statement()?;
-    let event = find_event(&run.player, line.first());
+    let event = find_event(run.timeline.player(), line.first());
     if let Statement::Ask { client, .. } = statement {
         let call = find_call(run, line.positions.start, event);
         return Some(
@@ -268,7 +270,7 @@ fn scheduled_fault(run: &Run, statement: &Statement) -> Option<Answer> {
         || (phrase!("result.real_time").to_string(), Action::Time(action::TimeAction::Speed(REAL_TIME)));
     statement.starts_schedule().then(|| Answer {
         detail: words::act(statement).text,
-        offer: (run.playback.slowdown() > 1).then(speed_up),
+        offer: (run.timeline.playback().slowdown() > 1).then(speed_up),
         can_change: true,
         ..result(phrase!("result.done"))
     })
@@ -279,9 +281,10 @@ fn find_refusal(run: &Run, position: usize) -> Option<String> {
     if let Some(Mark::Impossible(why)) = run.demo.marks.get(&position) {
         return Some(why.clone());
     }
-    let (at, statement, why) = run.player.timeline().refused.as_ref()?;
-    let act = &run.player.recording().acts[position];
-    let is_refused = (*at, statement) == (act.at, &act.statement) && find_event(&run.player, act).is_none();
+    let (at, statement, why) = run.timeline.player().timeline().refused.as_ref()?;
+    let act = &run.timeline.player().recording().acts[position];
+    let is_refused =
+        (*at, statement) == (act.at, &act.statement) && find_event(run.timeline.player(), act).is_none();
     is_refused.then(|| why.to_string())
 }
 
@@ -353,11 +356,11 @@ fn refusal(verdict: Phrase, why: &str) -> Answer {
 /// Finds the call of the request at this position of the recording, which has this event. Returns `None` while its client
 /// is busy with an earlier request.
 fn find_call(run: &Run, position: usize, event: Option<EventId>) -> Option<&Call> {
-    let acts = &run.player.recording().acts;
+    let acts = &run.timeline.player().recording().acts;
     let Timed { at, statement: Statement::Ask { client: id, operation }, .. } = &acts[position] else {
         return None;
     };
-    let client = run.frame.cluster.clients.get(id)?;
+    let client = run.timeline.frame().cluster.clients.get(id)?;
     let is_since = |call: &&Call| call.invoked_at >= *at && Some(call.invoked_in) >= event;
     let is_same = |call: &&Call| call.operation.command == operation.command;
     let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
@@ -366,8 +369,9 @@ fn find_call(run: &Run, position: usize, event: Option<EventId>) -> Option<&Call
         return Some(call);
     }
     // The request had to wait at its client, which numbers its requests in order.
-    let later =
-        acts.from(position + 1).take(run.player.executed_statement_count().saturating_sub(position + 1));
+    let later = acts
+        .from(position + 1)
+        .take(run.timeline.player().executed_statement_count().saturating_sub(position + 1));
     let later = later.filter(|act| matches!(&act.statement, Statement::Ask { client, .. } if client == id));
     let counted = client.call(order::last_sequence(client).checked_sub(later.count() as u64)?)?;
     // An automatic load uses sequence numbers too.

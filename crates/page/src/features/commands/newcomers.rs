@@ -62,17 +62,15 @@ impl Newcomers {
     /// Changes the newcomers' links, after their statement has run. *Undo* takes both back in one step.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn place(self, run: &mut Run, role: &Role, cx: &mut Context) {
-        let statements = rewiring::join_side(&run.player.checked().cluster, &self.servers, &self.side);
+        let statements =
+            rewiring::join_side(&run.timeline.player().checked().cluster, &self.servers, &self.side);
         if !cx.page(run, role).policy().allows_all(&statements) {
             return;
         }
         for statement in statements {
             // The links only change between servers that exist, so the cluster refuses none.
-            _ = run
-                .player
-                .act_as(statement, CommandLine { continues: true, ..CommandLine::by(Author::Page) });
+            _ = run.timeline.act(statement, CommandLine { continues: true, ..CommandLine::by(Author::Page) });
         }
         branches::record_playhead(run);
-        run.sync();
     }
 }

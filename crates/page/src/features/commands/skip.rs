@@ -6,9 +6,7 @@ use crate::facts::{self, Reply, Trace, WriteState};
 use crate::features::commands;
 use crate::features::commands::answers;
 use crate::features::commands::order::{measure_patience, own_clients};
-use crate::features::script;
 use crate::features::stage::is_free_play;
-use crate::features::stage::state::{Skip, SkipTarget};
 use crate::features::story::notes;
 use crate::model::action::{Action, ToolAction};
 use crate::model::activity::Role;
@@ -19,7 +17,8 @@ use crate::model::run::Run;
 use crate::raft::{Micros, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
-use crate::timeline::job::Job;
+use crate::timeline;
+use crate::timeline::job::{Job, Skip, SkipTarget};
 use crate::words::language::phrase;
 use crate::words::{join_sentences, span};
 
@@ -35,21 +34,21 @@ pub fn is_offered(page: &RunPage) -> bool {
         && is_waiting(page.run)
         && is_free_play(page)
         && !notes::are_told(page)
-        && !page.run.frame.cluster.is_replay()
+        && !page.run.timeline.frame().cluster.is_replay()
 }
 
 /// Returns the number of commands that a skip to the answers still waits for; `None` unless such a skip is under way.
 pub fn count_remaining(run: &Run) -> Option<usize> {
-    run.skip().filter(|skip| skip.target == SkipTarget::Answers)?;
-    let open = own_clients(&run.frame.cluster).filter(|client| client.open.is_some()).count();
+    run.timeline.skip().filter(|skip| skip.target == SkipTarget::Answers)?;
+    let open = own_clients(&run.timeline.frame().cluster).filter(|client| client.open.is_some()).count();
     Some((run.stage.queue.len() + open).max(1))
 }
 
 /// Begins a skip. Playback stays paused or playing, as it was.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn start(run: &mut Run, role: &mut Role, cx: &mut Context, target: SkipTarget) {
-    run.finish_seek();
-    let now = run.player.now();
+    run.timeline.finish_seek();
+    let now = run.timeline.player().now();
     let has_way_to_go = match target {
         SkipTarget::Answers => is_offered(&cx.page(run, role)),
         SkipTarget::Deadline(deadline) => deadline > now,
@@ -59,8 +58,8 @@ pub fn start(run: &mut Run, role: &mut Role, cx: &mut Context, target: SkipTarge
         cx.screen
             .notice
             .take_if(|notice| matches!(notice.offer, Some((_, Action::Tool(ToolAction::Explain)))));
-        script::stop(run, cx);
-        run.job = Some(Job::Skip(Skip { target, began_at: now, reached: now }));
+        run.timeline.stop_script();
+        run.timeline.set_job(Some(Job::Skip(Skip { target, began_at: now, reached: now })));
         run_slice(run, role, cx);
     }
 }
@@ -68,31 +67,35 @@ pub fn start(run: &mut Run, role: &mut Role, cx: &mut Context, target: SkipTarge
 /// Does one frame's part of the skip that is under way.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_slice(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    let Some(skip) = run.take_skip().filter(|skip| skip.reached == run.player.now()) else {
+    let Some(skip) = run.timeline.take_skip().filter(|skip| skip.reached == run.timeline.player().now())
+    else {
         return;
     };
     let until = (cx.services.stopwatch)() + MAX_SLICE_MILLIS;
     let mut has_ended = false;
-    for _ in 0..MAX_SLICE_EVENTS {
-        has_ended = !advance(run, role, cx, skip);
-        if has_ended || (cx.services.stopwatch)() >= until {
-            break;
+    timeline::jump(run, |run| {
+        for _ in 0..MAX_SLICE_EVENTS {
+            has_ended = !advance(run, role, cx, skip);
+            if has_ended || (cx.services.stopwatch)() >= until {
+                break;
+            }
         }
-    }
-    run.caption.allow_replacement();
-    run.sync();
+        run.timeline.expire_caption();
+    });
     match skip.target {
-        _ if !has_ended => run.job = Some(Job::Skip(Skip { reached: run.player.now(), ..skip })),
+        _ if !has_ended => {
+            run.timeline.set_job(Some(Job::Skip(Skip { reached: run.timeline.player().now(), ..skip })))
+        }
         SkipTarget::Answers => report_missing_answer(run, role, cx, skip.began_at),
         // The visitor now sees the entry being replicated.
-        SkipTarget::Deadline(_) => run.playback.resume(),
+        SkipTarget::Deadline(_) => run.timeline.playback_mut().resume(),
     }
 }
 
 /// Plays the next event of a skip, and returns false if the skip has ended instead. A skip to the answers ends when nothing
 /// waits for one, or when none has come for too long.
 fn advance(run: &mut Run, role: &mut Role, cx: &mut Context, skip: Skip) -> bool {
-    let cluster = &run.player.checked().cluster;
+    let cluster = &run.timeline.player().checked().cluster;
     let end = match skip.target {
         SkipTarget::Answers if !is_waiting(run) => return false,
         SkipTarget::Answers => skip.began_at.max(find_latest_answer(cluster)) + find_longest_wait(cluster),
@@ -102,7 +105,7 @@ fn advance(run: &mut Run, role: &mut Role, cx: &mut Context, skip: Skip) -> bool
     if has_advanced {
         commands::release_during_jump(run, role, cx);
     } else if skip.target != SkipTarget::Answers {
-        run.player.run_to(end);
+        run.timeline.play_until(end);
     }
     has_advanced
 }
@@ -115,7 +118,7 @@ fn find_longest_wait(cluster: &Cluster) -> Micros {
 
 /// Returns whether a command of the visitor's can still take effect, or still lacks its answer.
 fn is_waiting(run: &Run) -> bool {
-    let cluster = &run.player.checked().cluster;
+    let cluster = &run.timeline.player().checked().cluster;
     !run.stage.queue.is_empty()
         || own_clients(cluster).any(|client| client.open.is_some())
         || facts::recent_changes(cluster).any(|change| change.state.is_open())
@@ -146,7 +149,7 @@ fn has_timed_out(call: &Call) -> bool {
 
 /// Says why the skip that began at `start` has ended without an answer, if it has.
 fn report_missing_answer(run: &mut Run, role: &Role, cx: &mut Context, start: Time) {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let is_unanswered =
         |call: &&Call| call.end.as_ref().is_none_or(|end| end.at > start && has_timed_out(call));
     let unanswered = own_clients(cluster).find_map(|client| {

@@ -87,11 +87,10 @@ fn simulate(
     };
     // An election that the user has started is there to be watched, even if it is the run's first.
     if matches!(statement, Statement::Timeout(Party::Server(_))) {
-        run.playback.end_fast_forward();
+        run.timeline.playback_mut().end_fast_forward();
     }
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
     record_statement(run, role, cx, &statement, was_told && fork.is_some());
-    cx.save();
     // A "what if" needs no notice about its branch. The user hasn't gone back in time, and the story offers its way back.
     if let Some(fork) = fork.filter(|_| !was_told) {
         announce_fork(run, cx, &statement, &fork);
@@ -102,7 +101,6 @@ fn simulate(
     if let Statement::Ask { client, .. } = statement {
         run.last_statement.asker = Some(client);
     }
-    run.sync();
     lessons::sync::after_action(run, role, cx, &statement, before);
     if let Some((story, left_at)) = captioned_what_if {
         demo::adopt_what_if(run, role, cx, story, left_at);
@@ -130,19 +128,17 @@ pub(super) fn enqueue(
         if !was_told {
             announce_fork(run, cx, statement, &fork);
         }
-        run.sync();
     }
-    cx.save();
     Ok(Outcome::Queued)
 }
 
 /// Returns an offer to run a refused statement without the rule that refused it, if that rule may be switched off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn offer_to_break_rule(page: &RunPage, statement: Statement) -> Option<Notice> {
-    let rule = page.run.player.checked().cluster.find_refusing_rule(&statement);
+    let rule = page.run.timeline.player().checked().cluster.find_refusing_rule(&statement);
     let rule = rule.filter(|rule| rule.info().breaks.is_some())?;
     let statements = vec![Statement::Break(vec![rule]), statement];
-    if !page.policy().allows_all(&statements) || page.run.runs_script() || page.surface.is_embedded {
+    if !page.policy().allows_all(&statements) || page.run.timeline.runs_script() || page.surface.is_embedded {
         return None;
     }
     let text = phrase!("notice.refused_by_rule", rule = name_rule(rule)).to_string();
@@ -163,7 +159,8 @@ fn record_statement(
 ) {
     run.guide.tried.record(statement);
     if matches!(statement, Statement::Note(_)) {
-        run.guide.extends_demo = run.player.executed_statement_count() == run.player.recording().acts.len();
+        run.guide.extends_demo =
+            run.timeline.player().executed_statement_count() == run.timeline.player().recording().acts.len();
         if role.is_built_in_story() {
             *role = Role::Story(Story::Demo);
         }
@@ -173,18 +170,20 @@ fn record_statement(
         // The visitor is recording, and needs the card rather than the latest caption.
         role.end_story();
     }
-    run.segment.take_if(|segment| segment.kind == SegmentKind::Story);
+    run.timeline.segment_mut().take_if(|segment| segment.kind == SegmentKind::Story);
     run.guide.shortens_waits &= matches!(statement, Statement::Note(_));
     run.guide.has_only_auto_write = false;
-    run.guide.shows_events &= statement.handles().is_some() || matches!(statement, Statement::Note(_));
-    run.guide.statement_event = run.player.events().last().map(|event| event.id);
+    if statement.handles().is_none() && !matches!(statement, Statement::Note(_)) {
+        run.timeline.set_shows_event(false);
+    }
+    run.guide.statement_event = run.timeline.player().events().last().map(|event| event.id);
 }
 
 /// Says that a statement has opened a branch, and offers to undo it.
 fn announce_fork(run: &mut Run, cx: &mut Context, statement: &Statement, fork: &Fork) {
     let description = match fork.was_real {
         true => orders::describe_fork(run, statement),
-        false => branches::describe_fork(run.now, &fork.name),
+        false => branches::describe_fork(run.timeline.now(), &fork.name),
     };
     run.explanation = None;
     // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.

@@ -22,7 +22,7 @@ use crate::words::language::current::has_paper_words;
 /// Updates the transcript. `is_tick` says that only time has passed since the last message.
 pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
     let output = &run.output;
-    let acts = &run.player.recording().acts;
+    let acts = &run.timeline.player().recording().acts;
     let is_empty = output.entries().is_empty()
         && acts.from(output.first_listed()).rev().all(|act| act.line.author == Author::Page);
     if !(is_empty && run.stage.queue.is_empty() && run.transcript.items.is_empty()) {
@@ -35,22 +35,24 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
     let listing = run.listing();
     let is_real = listing.cluster.is_replay();
     let outline = Outline {
-        revision: if is_real { 0 } else { run.player.edition() },
+        revision: if is_real { 0 } else { run.timeline.player().edition() },
         executed_statements: if is_real { 0 } else { listing.playhead.executed },
         next_entry: listing.output.next_id(),
         past_entries: listing.output.entries().iter().filter(|it| !it.is_after(listing.playhead)).count(),
         first_listed: listing.output.first_listed(),
         waiting_commands: run.stage.queue.len(),
         won_elections: items::count_elections(run),
-        latest_expiry: facts::recent_expiries(&run.frame.cluster).next_back().map(|expiry| expiry.event),
+        latest_expiry: facts::recent_expiries(&run.timeline.frame().cluster)
+            .next_back()
+            .map(|expiry| expiry.event),
         has_paper_words: has_paper_words(),
         is_story: notes::are_told(&cx.page(run, role)),
     };
-    let source = run.transcript.source.replace((run.frame.clone(), outline));
+    let source = run.transcript.source.replace((run.timeline.frame().clone(), outline));
     let first_new_statement = run.transcript.first_new_statement.take();
     let items = match source.as_ref().filter(|(_, earlier)| *earlier == outline) {
-        Some((frame, _)) if Rc::ptr_eq(frame, &run.frame) => return,
-        Some((frame, _)) if is_tick && frame.cluster.now <= run.frame.cluster.now => {
+        Some((frame, _)) if Rc::ptr_eq(frame, run.timeline.frame()) => return,
+        Some((frame, _)) if is_tick && frame.cluster.now <= run.timeline.frame().cluster.now => {
             refresh(&cx.page(run, role))
         }
         Some(_) | None => items::list(&cx.page(run, role)).into_iter().map(Rc::new).collect(),

@@ -25,16 +25,16 @@ pub(super) fn parse(line: &str) -> Option<RollingRestart> {
 /// both get one at the playhead, under load.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn make_runs(run: &Run, wanted: RollingRestart) -> Result<[ComparedRun; 2], String> {
-    let mut recording = run.player.recording().clone();
+    let mut recording = run.timeline.player().recording().clone();
     if recording.is_real() {
         return Err(phrase!("compare.is_real").to_string());
     }
-    let mut latest = run.latest;
+    let mut latest = run.timeline.latest();
     if find_last_restart(&recording).is_none() {
-        recording.acts.truncate(run.player.executed_statement_count());
-        latest = run.player.now();
+        recording.acts.truncate(run.timeline.player().executed_statement_count());
+        latest = run.timeline.player().now();
         let statements = start_load(run).into_iter().chain([Statement::RollingRestart(Some(wanted))]);
-        for (statement, nth) in statements.zip(run.player.checked().cluster.events_now()..) {
+        for (statement, nth) in statements.zip(run.timeline.player().checked().cluster.events_now()..) {
             recording.acts.push(Timed::new(latest, nth, statement));
         }
     }
@@ -66,7 +66,7 @@ fn find_last_restart(recording: &Recording) -> Option<(&Timed, RollingRestart)> 
 
 /// Returns a time within which a healthy cluster finishes a restart.
 fn estimate_time(run: &Run, restart: RollingRestart) -> Micros {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let turn = restart.rhythm.down.0 + restart.rhythm.up.0;
     let election = cluster.settings.server.election_timeout.1.0;
     Micros(cluster.machines.len() as u64 * turn + 2 * election + HANDOVER_TIME.0)

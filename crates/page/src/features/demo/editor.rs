@@ -47,7 +47,7 @@ pub fn can_open(page: &RunPage) -> bool {
 
 /// Returns whether the list of stops is the list of a demo's lines.
 pub fn is_offered(page: &RunPage) -> bool {
-    page.policy().allows_editing() && notes::are_told(page) && demo::is_short(&page.run.player)
+    page.policy().allows_editing() && notes::are_told(page) && demo::is_short(page.run.timeline.player())
 }
 
 /// Returns whether the open demo came from a link, and isn't among the saved runs yet.
@@ -67,15 +67,15 @@ pub fn offer_to_keep_what_if(page: &RunPage) -> Option<Control<Action>> {
 /// Returns the position of each stop that plays a marked line, from 0.
 pub(crate) fn list_marked_stops(run: &Run) -> impl Iterator<Item = usize> {
     run.demo.marks.keys().map(move |line| {
-        let earlier = run.player.recording().acts.iter().take(*line);
+        let earlier = run.timeline.player().recording().acts.iter().take(*line);
         earlier.filter(|act| matches!(act.statement, Statement::Note(_))).count()
     })
 }
 
 pub fn list_rows(run: &Run) -> Vec<Row> {
-    let played = run.player.executed_statement_count();
+    let played = run.timeline.player().executed_statement_count();
     let mut rows = Vec::new();
-    for (position, act) in run.player.recording().acts.iter().enumerate() {
+    for (position, act) in run.timeline.player().recording().acts.iter().enumerate() {
         let caption = if let Statement::Note(text) = &act.statement { Some(text.clone()) } else { None };
         rows.push(Row {
             is_caption: caption.is_some(),
@@ -127,7 +127,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: DemoAction)
         return;
     }
     match msg {
-        DemoAction::Open if !demo::is_short(&run.player) => {
+        DemoAction::Open if !demo::is_short(run.timeline.player()) => {
             cx.screen.notice = Some(Notice { text: describe_limits(), offer: None });
         }
         DemoAction::Open => {
@@ -153,7 +153,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: DemoAction)
         DemoAction::DeleteEnding => {
             branches::push_step(run, role, cx);
             omit_ending(run, cx);
-            let last_caption = notes::in_run(&run.player).count();
+            let last_caption = notes::in_run(run.timeline.player()).count();
             notes::go_to_number(run, last_caption);
             branches::record_playhead(run);
         }
@@ -164,10 +164,10 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: DemoAction)
             }
         }
         DemoAction::Show(position) => {
-            if let Some(moment) = run.player.recording().acts.get(position).map(moment_after) {
-                run.go_to_event(moment);
+            if let Some(moment) = run.timeline.player().recording().acts.get(position).map(moment_after) {
+                run.timeline.go_to_event(moment);
                 run.guide.extends_demo = false;
-                run.guide.shows_events = false;
+                run.timeline.set_shows_event(false);
             }
         }
         DemoAction::Keep => {
@@ -198,7 +198,7 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
 /// Returns the command that differs from a text only in its first word, as `kill S2` does from `kil S2`; `None` if the
 /// parser suggests no such command.
 fn correct_typo(run: &Run, text: &str) -> Option<String> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let error = command::parse(cluster, text).err()?;
     let offer = mistakes::of_syntax_without_help(cluster, text, &error).offer?;
     (offer.split_once(' ')?.1 == text.split_once(' ')?.1).then_some(offer)
@@ -206,14 +206,14 @@ fn correct_typo(run: &Run, text: &str) -> Option<String> {
 
 /// Returns whether a text is valid at the draft's place, and adds a line or a wait. A script's comment adds neither.
 fn can_insert(run: &Run, draft: &Draft, text: &str) -> bool {
-    let Some(before) = Take::of_recording(run.player.recording()) else { return false };
-    write_line(&before, draft, text, run.latest)
+    let Some(before) = Take::of_recording(run.timeline.player().recording()) else { return false };
+    write_line(&before, draft, text, run.timeline.latest())
         .is_ok_and(|(lines, added)| lines.len() > before.lines.len() || added > Micros(0))
 }
 
 /// Lets the demo end at its last caption.
 fn omit_ending(run: &mut Run, cx: &mut Context) {
-    run.demo.no_ending_after = hash_last_line(run.player.recording());
+    run.demo.no_ending_after = hash_last_line(run.timeline.player().recording());
     run.guide.ending = None;
     cx.save();
 }
@@ -246,10 +246,10 @@ fn edit(
     position: usize,
     change: &dyn Fn(&Take, Time) -> Result<Edited, String>,
 ) -> Result<(), String> {
-    let before = Take::of_recording(run.player.recording()).ok_or_else(describe_limits)?;
-    let (lines, added) = change(&before, run.latest)?;
-    let take =
-        Take::of_lines(&run.player.recording().setup, &lines).filter(|_| lines.len() <= MAX_EDITED_LINES);
+    let before = Take::of_recording(run.timeline.player().recording()).ok_or_else(describe_limits)?;
+    let (lines, added) = change(&before, run.timeline.latest())?;
+    let take = Take::of_lines(&run.timeline.player().recording().setup, &lines)
+        .filter(|_| lines.len() <= MAX_EDITED_LINES);
     let take = take.ok_or_else(describe_limits)?;
     let is_from_link = can_keep(&cx.page(run, role)) && !cx.effects.contains(&Effect::SaveRun);
     let had_ending = run.guide.ending.is_some();
@@ -264,7 +264,7 @@ fn edit(
         role,
         cx,
         &take,
-        run.latest + added,
+        run.timeline.latest() + added,
         caption.map(|(position, _)| *position).or(lines.len().checked_sub(1)),
     );
     // An edit adds no stop that the author didn't ask for, unless only that stop would play the new action.

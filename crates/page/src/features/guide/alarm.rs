@@ -21,7 +21,9 @@ pub enum Alarm {
 
 impl Alarm {
     pub fn of(page: &RunPage) -> Alarm {
-        match page.run.frame.violations.is_empty() && !page.run.frame.cluster.has_lost_committed_entry() {
+        match page.run.timeline.frame().violations.is_empty()
+            && !page.run.timeline.frame().cluster.has_lost_committed_entry()
+        {
             true => Alarm::None,
             false => judge_harm(page),
         }
@@ -29,7 +31,7 @@ impl Alarm {
 
     /// Returns whether a saved entry was lost, and that loss is still reported.
     pub(crate) fn reports_loss(self, run: &Run) -> bool {
-        let cluster = &run.frame.cluster;
+        let cluster = &run.timeline.frame().cluster;
         matches!(self, Alarm::Since(since) if since <= cluster.committed().lost_at())
             && cluster.has_lost_committed_entry()
     }
@@ -37,14 +39,14 @@ impl Alarm {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn judge_harm(page: &RunPage) -> Alarm {
-    let frame = &page.run.frame;
+    let frame = page.run.timeline.frame();
     // A lesson or a story is about its harm, and its statements aren't the visitor's.
     if !matches!(page.role, Role::FreePlay) || notes::are_told(page) || frame.cluster.is_replay() {
         return Alarm::Since(Time(0));
     }
     let harmed_at = harm::find_latest(&frame.cluster, &frame.violations);
-    let executed = page.run.player.executed_statement_count();
-    let acts = &page.run.player.recording().acts;
+    let executed = page.run.timeline.player().executed_statement_count();
+    let acts = &page.run.timeline.player().recording().acts;
     let is_action = |nth: &usize| {
         let before = (0..*nth).rev().take(MAX_STATEMENTS).map(|it| (acts[it].at, &acts[it].statement));
         !is_automatic(&frame.cluster, acts[*nth].at, &acts[*nth].statement, &Vec::from_iter(before))
@@ -60,7 +62,7 @@ fn judge_harm(page: &RunPage) -> Alarm {
 
 /// Describes this moment, without the harm that the page no longer reports.
 pub fn narrate(page: &RunPage) -> Narration {
-    let (frame, events) = (&page.run.frame, page.run.player.events());
+    let (frame, events) = (page.run.timeline.frame(), page.run.timeline.player().events());
     let alarm = Alarm::of(page);
     let has_old_loss = frame.cluster.has_lost_committed_entry() && !alarm.reports_loss(page.run);
     match alarm == Alarm::Shrunk || has_old_loss {

@@ -21,11 +21,12 @@ pub struct Invitation {
 impl Invitation {
     /// Takes note of the `card` about the visitor's last action, which may be a new action.
     pub fn update(&mut self, page: &RunPage, card: Option<&Card>, is_new_action: bool) {
-        let is_press =
-            |card: &Card| page.run.frame.cluster.is_replay() || page.run.guide.pressed_at == Some(card.since);
+        let is_press = |card: &Card| {
+            page.run.timeline.frame().cluster.is_replay() || page.run.guide.pressed_at == Some(card.since)
+        };
         self.own_actions += usize::from(is_new_action && card.is_some_and(|card| !is_press(card)));
         let is_tour = self.own_actions <= MAX_OWN_ACTIONS
-            && page.run.player.executed_statement_count() <= MAX_TOUR_STATEMENTS;
+            && page.run.timeline.player().executed_statement_count() <= MAX_TOUR_STATEMENTS;
         self.further_actions = match (self.further_actions, card) {
             (None, _) => card.is_some_and(|card| card.is_your_turn && is_press(card) && is_tour).then_some(0),
             (Some(actions), Some(_)) if !is_new_action => Some(actions),

@@ -26,7 +26,7 @@ const READING_MS_PER_BYTE: f64 = 50.0;
 
 /// Returns the line that fits this moment. `card` is about the user's last action, and `old_tips` aren't given again.
 pub fn choose(page: &RunPage, narration: &Narration, card: Option<&Card>, old_tips: &[&str]) -> SecondLine {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let alarm = Alarm::of(page);
     if page.is_asking() {
         SecondLine::default()
@@ -41,7 +41,8 @@ pub fn choose(page: &RunPage, narration: &Narration, card: Option<&Card>, old_ti
         SecondLine::new(Topic::Trouble, text)
     } else if cluster.rules.are_modified() {
         SecondLine::new(Topic::Trouble, join_sentences([&narration.verdict, &narration.meaning]))
-    } else if page.run.guide.has_only_auto_write && page.run.player.executed_statement_count() == 1 {
+    } else if page.run.guide.has_only_auto_write && page.run.timeline.player().executed_statement_count() == 1
+    {
         SecondLine::new(Topic::Reason, phrase!("story.example").to_string())
     } else if alarm == Alarm::Shrunk {
         SecondLine::of(cluster, narration, card, &[old_tips, &SAFETY_TIPS].concat())
@@ -52,8 +53,8 @@ pub fn choose(page: &RunPage, narration: &Narration, card: Option<&Card>, old_ti
 
 /// Says that commands wait because nobody leads, or for a majority; `None` if none does. The ring has no client for them yet.
 fn describe_unsent(run: &Run) -> Option<String> {
-    let first = run.stage.queue.commands().next().filter(|_| run.now >= run.latest)?;
-    let cluster = &run.frame.cluster;
+    let first = run.stage.queue.commands().next().filter(|_| run.timeline.now() >= run.timeline.latest())?;
+    let cluster = &run.timeline.frame().cluster;
     if cluster.leader().is_none() {
         return Some(phrase!("story.unsent", n = run.stage.queue.len()).to_string());
     }
@@ -66,15 +67,15 @@ fn describe_unsent(run: &Run) -> Option<String> {
 /// Returns the red line without the sentences that the headline has already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_red_line(page: &RunPage, narration: &Narration, since: Time) -> String {
-    let frame = &page.run.frame;
+    let frame = page.run.timeline.frame();
     let mut sentences =
-        harm::list_sentences(&frame.cluster, &frame.violations, page.run.player.events(), since);
+        harm::list_sentences(&frame.cluster, &frame.violations, page.run.timeline.player().events(), since);
     // A story's caption takes the headline's place.
     if page.layout().narrator != Some(Narrator::Notes) {
         let headline = if shows_headline(page) {
             write_headline(page, narration)
         } else {
-            page.run.throttled_frame.told.text.clone()
+            page.run.timeline.throttled_frame().told.text.clone()
         };
         sentences.retain(|sentence| !headline.contains(sentence));
     }
@@ -112,28 +113,31 @@ impl ShownLine {
     pub fn update(&mut self, page: &RunPage, narration: &Narration, card: Option<&Card>) {
         let clock = (page.services.stopwatch)();
         // A new run may take over the name of one that was never saved.
-        let is_new_run = self.run.0 != page.run.name || page.run.player.recording().acts.is_empty();
+        let is_new_run =
+            self.run.0 != page.run.name || page.run.timeline.player().recording().acts.is_empty();
         // After a step back in time, an explanation may be about what hasn't happened.
-        if is_new_run || self.run.1 != page.run.branches.open || page.run.now < self.playback.0 {
+        if is_new_run || self.run.1 != page.run.branches.open || page.run.timeline.now() < self.playback.0 {
             self.run = (page.run.name.clone(), page.run.branches.open);
             self.explanations = Rc::default();
         }
         // The recording of real servers doesn't say when a button was pressed.
-        let action = card.map(|card| match page.run.frame.cluster.is_replay() {
+        let action = card.map(|card| match page.run.timeline.frame().cluster.is_replay() {
             true => (Time(0), page.run.guide.tried.latest),
             false => (card.since, None),
         });
         let is_new_action = std::mem::replace(&mut self.action, action) != action;
-        let (seen_at, was_playing) =
-            std::mem::replace(&mut self.playback, (page.run.now, page.run.playback.playing));
-        let has_jumped =
-            page.run.now < seen_at || page.run.now != seen_at && !was_playing && !page.run.playback.playing;
+        let (seen_at, was_playing) = std::mem::replace(
+            &mut self.playback,
+            (page.run.timeline.now(), page.run.timeline.playback().playing),
+        );
+        let has_jumped = page.run.timeline.now() < seen_at
+            || page.run.timeline.now() != seen_at && !was_playing && !page.run.timeline.playback().playing;
         self.invitation.update(page, card, is_new_action);
         if is_new_action {
             self.retire_tip();
         }
         let wanted = choose(page, narration, card, &self.old_tips);
-        let members = facts::configuration(&page.run.frame.cluster);
+        let members = facts::configuration(&page.run.timeline.frame().cluster);
         let has_same_members = self.members.as_ref() == members;
         if !has_same_members {
             self.members = members.cloned();
@@ -142,7 +146,7 @@ impl ShownLine {
         let may_wait =
             self.line.topic == Topic::Reason && matches!(wanted.topic, Topic::Reason | Topic::Health);
         // In a run without further events no frame comes that could end the wait.
-        let goes_on = page.run.player.next_at().is_some() || page.run.tracks_real_time();
+        let goes_on = page.run.timeline.player().next_at().is_some() || page.run.timeline.tracks_real_time();
         self.is_overtaken =
             wanted != self.line && is_same_story && may_wait && goes_on && clock < self.read_at;
         if !self.is_overtaken && (wanted != self.line || !is_same_story) {

@@ -25,8 +25,8 @@ impl ShortAnswer {
     /// `explanations` are those of the line under the headline, oldest first.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(page: &RunPage, explanations: &[String]) -> ShortAnswer {
-        let (cluster, events) = (&page.run.frame.cluster, page.run.player.events());
-        let all = harm::add_latest_repeat(cluster, &page.run.frame.violations);
+        let (cluster, events) = (&page.run.timeline.frame().cluster, page.run.timeline.player().events());
+        let all = harm::add_latest_repeat(cluster, &page.run.timeline.frame().violations);
         let alarm = Alarm::of(page);
         let violations = match alarm {
             Alarm::Since(since) => &all[all.partition_point(|it| it.at < since)..],
@@ -60,14 +60,14 @@ impl ShortAnswer {
 /// Returns the repairs for a diagnosis that the open activity allows.
 pub fn propose_repairs(page: &RunPage, diagnosis: &Diagnosis) -> Proposals {
     let policy = page.policy();
-    Proposals::of(&page.run.frame.cluster, diagnosis, &|statements| policy.allows_all(statements))
+    Proposals::of(&page.run.timeline.frame().cluster, diagnosis, &|statements| policy.allows_all(statements))
         .with_leaving(&page.run.stage.queue.leaving)
         .with_waiting_change(page.run.stage.queue.statements().any(queue::is_change))
 }
 
 /// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.
 pub fn offers_new_run(page: &RunPage, reason: &Reason) -> bool {
-    reason.needs_new_run(&page.run.frame.violations)
+    reason.needs_new_run(&page.run.timeline.frame().violations)
         && Alarm::of(page) != Alarm::Shrunk
         && page.policy().takes_turns()
         && page.policy().allows(&OpenAction::OpeningScreen.into())

@@ -18,8 +18,6 @@ pub struct Guide {
     pub has_only_auto_write: bool,
     /// Whether to fast-forward long waits, which is done after the Write, Crash and Split buttons.
     pub shortens_waits: bool,
-    /// Whether the visitor steps through time, so that the sentence on top describes single events.
-    pub shows_events: bool,
     /// Whether the visitor has just captioned the end of their run, or has gone there to work on it. Their next action
     /// then extends the demo, and is no "what if".
     pub extends_demo: bool,

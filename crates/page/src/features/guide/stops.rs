@@ -37,7 +37,7 @@ pub fn current(page: &Page) -> Option<Stops<Action>> {
         Narrator::Card => None,
         Narrator::Notes => Some(of_notes(&page.with_run()?).0),
         Narrator::Script => {
-            page.run().and_then(|run| Some(of_script(run.script.as_ref()?, run.runs_script())))
+            page.run().and_then(|run| Some(of_script(run.script.as_ref()?, run.timeline.runs_script())))
         }
         Narrator::Lesson => {
             let is_playing = page.run().is_some_and(show::is_under_way);
@@ -167,8 +167,13 @@ fn add_own_run(stops: &mut Stops<Action>, page: &RunPage) {
     if page.policy().allows_editing() {
         stops.summary = with_gap(&stops.summary) + &editor::describe_limits();
     }
-    if let Some(note) =
-        page.run.player.events().last().filter(|event| is_note(event) && event.at == page.run.now)
+    if let Some(note) = page
+        .run
+        .timeline
+        .player()
+        .events()
+        .last()
+        .filter(|event| is_note(event) && event.at == page.run.timeline.now())
     {
         stops
             .extras

@@ -21,7 +21,7 @@ pub struct Highlights {
 pub fn collect(page: &RunPage) -> Highlights {
     let mut found = Highlights::default();
     let Some(figure) = page.run.viewport.figure() else { return found };
-    let find = |id: EventId| why::find(page.run.player.kept_events(), id);
+    let find = |id: EventId| why::find(page.run.timeline.player().kept_events(), id);
     let causes =
         page.run.explanation.iter().flat_map(|asked| &asked.why.steps).filter_map(|step| find(step.event));
     causes.for_each(|event| found.add_event(figure, event));

@@ -22,7 +22,7 @@ pub fn zoom(run: &mut Run, factor: f64, x: Option<f64>) {
     if viewport.gesture.zoom.abs() >= ZOOM_PER_LEVEL {
         let step = std::mem::take(&mut viewport.gesture.zoom).signum() as isize;
         let level = (viewport.level as usize).checked_add_signed(step).and_then(|nth| Level::ALL.get(nth));
-        level.into_iter().for_each(|level| viewport.set_level(*level, x, &run.player));
+        level.into_iter().for_each(|level| viewport.set_level(*level, x, run.timeline.player()));
         run.hovered = None;
     }
 }
@@ -31,26 +31,27 @@ pub fn zoom(run: &mut Run, factor: f64, x: Option<f64>) {
 pub(crate) fn pan(run: &mut Run, pixels: f64) {
     run.hovered = None;
     if pixels < 0.0 {
-        run.viewport.load_earlier(&run.player);
+        run.viewport.load_earlier(run.timeline.player());
     }
-    run.viewport.pan(pixels, &run.player, run.latest);
+    run.viewport.pan(pixels, run.timeline.player(), run.timeline.latest());
 }
 
 /// Centres the picture on the time that is `fraction` (0 to 1) of the way through the run. If the playhead is at that
 /// time, the picture scrolls with the playhead again instead.
 pub(crate) fn center_on(run: &mut Run, fraction: f64) {
-    let at = Time((fraction.clamp(0.0, 1.0) * run.latest.0 as f64) as u64);
+    let at = Time((fraction.clamp(0.0, 1.0) * run.timeline.latest().0 as f64) as u64);
     (run.hovered, run.viewport.is_panned) = (None, false);
-    if at.0.abs_diff(run.now.0) > 1_000
-        && let Some(event) = run.player.events_between(at, run.latest, 1).first()
+    if at.0.abs_diff(run.timeline.now().0) > 1_000
+        && let Some(event) = run.timeline.player().events_between(at, run.timeline.latest(), 1).first()
     {
-        run.viewport.look_at(&run.player, event.id, event.at);
+        run.viewport.look_at(run.timeline.player(), event.id, event.at);
     }
 }
 
 /// Zooms out until the whole run is in sight. If the History is already zoomed out like this, returns to `Level::Steps`.
 pub(crate) fn toggle_whole_run(run: &mut Run) {
-    let Run { viewport, player, hovered, .. } = run;
+    let Run { viewport, timeline, hovered, .. } = run;
+    let player = timeline.player();
     (*hovered, viewport.is_panned) = (None, false);
     if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
         return viewport.set_level(Level::Steps, None, player);
@@ -62,7 +63,7 @@ pub(crate) fn toggle_whole_run(run: &mut Run) {
 pub fn pinch(run: &mut Run, distance: f64, x: f64) {
     run.viewport.gesture.press = None;
     if let Some((before, middle)) = run.viewport.gesture.pinch.replace((distance, x)) {
-        run.viewport.pan(middle - x, &run.player, run.latest);
+        run.viewport.pan(middle - x, run.timeline.player(), run.timeline.latest());
         zoom(run, before / distance.max(1.0), Some(x));
     }
 }
@@ -79,7 +80,7 @@ pub fn drag(run: &mut Run, x: f64) {
         Some(Press::Rests(from, _)) if (from - x).abs() <= DRAG_THRESHOLD => return,
         Some(Press::Rests(from, _)) if viewport.is_on_playhead(from) => Press::Scrubs,
         Some(Press::Rests(from, _) | Press::Pans(from)) => {
-            viewport.pan(from - x, &run.player, run.latest);
+            viewport.pan(from - x, run.timeline.player(), run.timeline.latest());
             Press::Pans(x)
         }
         Some(Press::Scrubs) => Press::Scrubs,
@@ -101,7 +102,7 @@ pub(crate) fn cancel_press(viewport: &mut Viewport) {
 pub fn release(run: &mut Run) -> Option<Selection> {
     match std::mem::take(&mut run.viewport.gesture).press? {
         Press::Rests(x, y) => {
-            let Some(target) = run.viewport.target_at(x, y, run.now) else {
+            let Some(target) = run.viewport.target_at(x, y, run.timeline.now()) else {
                 seek_to_position(run, x);
                 return None;
             };
@@ -113,7 +114,7 @@ pub fn release(run: &mut Run) -> Option<Selection> {
             Some(selection)
         }
         Press::Pans(_) => {
-            run.viewport.load_earlier(&run.player);
+            run.viewport.load_earlier(run.timeline.player());
             None
         }
         Press::Scrubs => None,
@@ -137,11 +138,11 @@ pub fn open_target(target: Target) -> (Option<EventId>, Selection) {
 
 fn seek_to_position(run: &mut Run, x: f64) {
     let position = run.viewport.position_at(x);
-    match run.viewport.figure().map(|figure| figure.place_at(position, run.latest)) {
+    match run.viewport.figure().map(|figure| figure.place_at(position, run.timeline.latest())) {
         Some(Place::After(event)) => seek_event(run, event),
         Some(Place::At(time)) => {
-            run.seek(time);
-            run.guide.shows_events = false;
+            run.timeline.seek(time);
+            run.timeline.set_shows_event(false);
         }
         None => {}
     }
@@ -149,10 +150,9 @@ fn seek_to_position(run: &mut Run, x: f64) {
 }
 
 fn seek_event(run: &mut Run, event: EventId) {
-    run.playback.pause(Pause::Waiting);
-    run.set_seek_goal(None);
-    run.guide.shows_events = true;
-    run.player.seek_event(event);
-    run.sync();
-    run.show_current_caption();
+    run.timeline.playback_mut().pause(Pause::Waiting);
+    run.timeline.cancel_seek();
+    run.timeline.set_shows_event(true);
+    run.timeline.move_to_event(event);
+    run.timeline.show_current_caption();
 }

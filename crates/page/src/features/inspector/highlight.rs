@@ -38,7 +38,7 @@ pub fn highlighted(page: &RunPage) -> Vec<String> {
 
 /// Returns whether the selection is an event after the playhead. It stays selected but is not highlighted.
 fn is_future_event(run: &Run, selection: Selection) -> bool {
-    let latest = run.frame.event.as_ref().map_or(EventId(0), |event| event.id);
+    let latest = run.timeline.frame().event.as_ref().map_or(EventId(0), |event| event.id);
     matches!(selection, Selection::Event(id) if id > latest)
 }
 
@@ -51,13 +51,13 @@ fn selectors_for(page: &RunPage, selection: Selection) -> Vec<String> {
             let about = events_of_entry(page, index).into_iter().flat_map(|event| event_selectors(event.id));
             std::iter::once(entry_selector(index)).chain(about).collect()
         }
-        Selection::Message(id) => match page.run.frame.cluster.network.in_flight.get(&id) {
+        Selection::Message(id) => match page.run.timeline.frame().cluster.network.in_flight.get(&id) {
             Some(flight) => {
                 [message_selectors(&flight.packet), event_selectors(flight.packet.sent_in)].concat()
             }
             None => vec![],
         },
-        Selection::Event(id) => match why::find(page.run.player.kept_events(), id) {
+        Selection::Event(id) => match why::find(page.run.timeline.player().kept_events(), id) {
             Some(found) => {
                 [related_selectors(found), write_selectors(page.run, id).unwrap_or_default()].concat()
             }
@@ -69,7 +69,7 @@ fn selectors_for(page: &RunPage, selection: Selection) -> Vec<String> {
 /// Returns selectors for the copies of the write that was sent in an event; `None` if the transcript has no such write.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_selectors(run: &Run, event: EventId) -> Option<Vec<String>> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let mut items = run.transcript.items.iter().filter(|item| item.event == Some(event));
     let (client, sequence) = items.find_map(|item| item.answer().filter(|it| it.entry.is_some())?.call)?;
     let write = Trace::of(cluster, client, cluster.clients.get(&client)?.call(sequence)?);
@@ -84,7 +84,7 @@ pub(crate) fn events_of_entry<'a>(page: &RunPage<'a>, wanted: Index) -> Vec<&'a 
         EventDetail::Applied { index, .. } => *index == wanted,
         _ => false,
     };
-    let latest = page.run.player.events().iter().rev().take(MAX_SCANNED_EVENTS);
+    let latest = page.run.timeline.player().events().iter().rev().take(MAX_SCANNED_EVENTS);
     let about = latest.filter(|event| event.news.iter().any(is_about));
     if page.needs_frames() { vec![] } else { about.take(MAX_SELECTORS / 4).collect() }
 }
@@ -190,7 +190,7 @@ pub(crate) fn parse_attribute(run: &Run, attribute: &str, value: &str) -> Option
             Some(Selection::Entry(ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
         }
         "data-said" => {
-            let event = why::find(run.player.kept_events(), EventId(value.parse().ok()?))?;
+            let event = why::find(run.timeline.player().kept_events(), EventId(value.parse().ok()?))?;
             matches!(event.trigger, Trigger::Act(_)).then_some(Selection::Event(event.id))
         }
         _ => match value.split_at_checked(1)? {
@@ -216,7 +216,7 @@ pub(crate) fn format_attribute(selection: Selection) -> Option<String> {
 impl Selection {
     /// Returns whether the selected item exists at the current time.
     pub fn exists(self, run: &Run) -> bool {
-        self.exists_in(&run.frame, &run.player)
+        self.exists_in(run.timeline.frame(), run.timeline.player())
     }
 
     /// Returns whether the selected item exists in a frame of the player's run.

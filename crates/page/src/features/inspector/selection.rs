@@ -20,7 +20,7 @@ pub(crate) fn find_by_attribute(run: &Run, at: Option<(&'static str, String)>) -
 
 /// Returns the message or the event at a point in the History.
 pub(crate) fn find_in_history(run: &Run, x: f64, y: f64) -> Option<Selection> {
-    run.viewport.target_at(x, y, run.now).map(|target| match target {
+    run.viewport.target_at(x, y, run.timeline.now()).map(|target| match target {
         Target::Message { id, ended_in: None, .. } => Selection::Message(id),
         Target::Message { ended_in: Some(event), .. } | Target::Event(event) => Selection::Event(event),
     })
@@ -37,12 +37,12 @@ pub(crate) fn changes_highlights(before: Option<Selection>, after: Option<Select
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
 pub fn select(run: &mut Run, cx: &mut Context, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
-        if run.playback.playing {
-            run.guide.message_selected_at = Some(run.player.time_and_event_count());
+        if run.timeline.playback().playing {
+            run.guide.message_selected_at = Some(run.timeline.player().time_and_event_count());
         }
-        run.pause_to_look();
+        run.timeline.pause_to_look();
         // The latest event may have nothing to do with the message.
-        run.guide.shows_events = false;
+        run.timeline.set_shows_event(false);
     }
     if let Some(Selection::Event(id)) = selection {
         return why::show_explanation(run, cx.screen, Subject::Event(id));
@@ -63,24 +63,22 @@ pub fn select(run: &mut Run, cx: &mut Context, selection: Option<Selection>) {
 pub(crate) fn resume_after_message(run: &mut Run) {
     let is_selected = matches!(run.selection, Some(Selection::Message(_)));
     let paused_at = run.guide.message_selected_at.take_if(|_| !is_selected);
-    if paused_at.is_some_and(|at| at == run.player.time_and_event_count()) {
-        run.playback.lift(Pause::Chosen);
+    if paused_at.is_some_and(|at| at == run.timeline.player().time_and_event_count()) {
+        run.timeline.playback_mut().lift(Pause::Chosen);
     }
 }
 
 /// Selects the next link or message, if there is one.
 pub(crate) fn select_next(run: &mut Run, cx: &mut Context, kind: SelectableKind) {
     match actions::next_selection(run, kind) {
-        None if kind == SelectableKind::Message => {
-            run.caption.refuse(run.now, phrase!("message.no_message").text())
-        }
+        None if kind == SelectableKind::Message => run.timeline.refuse(phrase!("message.no_message").text()),
         None => {}
         next => select(run, cx, next),
     }
 }
 
 pub(crate) fn select_nth(run: &mut Run, cx: &mut Context, index: usize) {
-    if let Some(id) = run.frame.cluster.machines.keys().nth(index) {
+    if let Some(id) = run.timeline.frame().cluster.machines.keys().nth(index) {
         select(run, cx, Some(Selection::Server(*id)));
     }
 }

@@ -35,7 +35,7 @@ pub fn press_server(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Contex
     let Some(ask) = open_question(lesson, AnswerMethod::Server) else { return false };
     let choice = ask.choice_of_server(id);
     if choice.is_none() {
-        run.caption.remark(run.now, phrase!("lesson.no_option", s = id).to_string());
+        run.timeline.remark(phrase!("lesson.no_option", s = id).to_string());
         return true;
     }
     Rc::make_mut(lesson).at.pressed_server = Some(id);

@@ -30,7 +30,7 @@ pub(crate) fn keep(lesson: &Rc<LessonState>, run: &Run, cx: &mut Context) {
     let played = play_to_end(&mut judged, run, cx);
     if is_beaten(&judged, cx) {
         forget(lesson, cx);
-    } else if sync::count_actions(&run.player, lesson) > 0 || !run.stage.queue.is_empty() {
+    } else if sync::count_actions(run.timeline.player(), lesson) > 0 || !run.stage.queue.is_empty() {
         let key = cx.visitor.course.attempt_key(lesson);
         cx.request(Request::KeepAttempt(key, Some(saved_run::write(&played).into())));
     }
@@ -51,19 +51,18 @@ pub(crate) fn keep_open(run: &mut Run, role: &mut Role, cx: &mut Context) {
 
 /// Returns a copy of the run at the end of what is playing, and records the goal if the copy has reached it.
 fn play_to_end(lesson: &mut Rc<LessonState>, run: &Run, cx: &mut Context) -> Run {
-    // A copy would share this log with the run.
-    let mut copy = Run { operation_log: Default::default(), ..run.clone() };
+    let mut copy = run.clone();
     let mut requests = Vec::new();
     let mut unseen =
         Context { screen: &mut cx.screen.clone(), effects: &mut Vec::new(), requests: &mut requests, ..*cx };
-    copy.complete_seek();
-    let runs_freely = copy.playback.playing && !copy.is_within_segment();
-    copy.finish_segment();
+    copy.timeline.complete_seek();
+    let runs_freely = copy.timeline.playback().playing && !copy.timeline.is_within_segment();
+    copy.timeline.finish_segment();
     sync::sync_lesson(lesson, &mut copy, &mut unseen);
     if runs_freely && lesson.at.reached.is_none() {
         let mut later = copy.clone();
         consequence::let_time_pass(&mut later, lesson);
-        later.finish_segment();
+        later.timeline.finish_segment();
         sync::sync_lesson(lesson, &mut later, &mut unseen);
         if lesson.at.reached.is_some() {
             copy = later;

@@ -20,7 +20,7 @@ pub fn write(lesson: &LessonState, run: &Run) -> StepBookmark {
         AnswerState::Open => None,
         AnswerState::Given(choice) | AnswerState::Told(choice, _) => choice,
     };
-    let segment = run.segment.as_ref().filter(|_| show::is_under_way(run));
+    let segment = run.timeline.segment().filter(|_| show::is_under_way(run));
     let effect = segment.filter(|it| matches!(it.kind, SegmentKind::ActionEffect | SegmentKind::Delivery));
     // The learner's own run has its position in itself.
     let is_in_segment = segment.is_some() && !has_own_run(lesson, run);
@@ -33,8 +33,8 @@ pub fn write(lesson: &LessonState, run: &Run) -> StepBookmark {
         picked: at.picked.as_ref().map(|picked| picked.iter().copied().collect()),
         hints: at.hints,
         has_played_solution: at.solution == SolutionState::Played,
-        position: is_in_segment.then(|| run.player.time_and_event_count()),
-        is_playing: is_in_segment && run.playback.playing,
+        position: is_in_segment.then(|| run.timeline.player().time_and_event_count()),
+        is_playing: is_in_segment && run.timeline.playback().playing,
         is_away: at.away,
         left_at: at.left_at,
         effect: effect.map(|segment| (segment.kind.into(), segment.end)),
@@ -44,10 +44,10 @@ pub fn write(lesson: &LessonState, run: &Run) -> StepBookmark {
 
 /// Returns whether the run is more than the step's script, because the learner has acted or has let time pass.
 pub(crate) fn has_own_run(lesson: &LessonState, run: &Run) -> bool {
-    let has_gone_on = run.segment.as_ref().is_some_and(|segment| {
+    let has_gone_on = run.timeline.segment().is_some_and(|segment| {
         segment.kind != SegmentKind::Script
-            || run.latest > segment.end.0
-            || run.player.time_and_event_count() > segment.end
+            || run.timeline.latest() > segment.end.0
+            || run.timeline.player().time_and_event_count() > segment.end
     });
     lesson.at.away || lesson.at.actions > 0 || has_gone_on || !run.stage.queue.is_empty()
 }
@@ -73,9 +73,9 @@ pub fn restore(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bo
     at.hints = bookmark.hints;
     steps::load_step_run(lesson, run, cx, bookmark.position.is_some());
     if let Some(position) = bookmark.position {
-        run.go_to_event(moment_of(position));
+        run.timeline.go_to_event(moment_of(position));
         if bookmark.is_playing {
-            run.playback.play();
+            run.timeline.playback_mut().play();
         }
     }
 }
@@ -84,20 +84,19 @@ pub fn restore(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bo
 /// `text` is the saved run. Returns `false`, and changes nothing, if that run belongs to another task.
 pub(crate) fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) -> bool {
     let Ok(attempt) = saved_run::read(text) else { return false };
-    let task = run.player.recording();
+    let task = run.timeline.player().recording();
     let shared = task.acts.iter().zip(attempt.open.recording.acts.iter()).take_while(|(a, b)| a == b).count();
     // The lesson may have been edited since, and the actions would then mean something else.
     let is_same_task = task.setup == attempt.open.recording.setup && shared == task.acts.len();
-    if !is_same_task || run.player.switch_recording(attempt.open.recording.clone()).is_err() {
+    if !is_same_task || run.timeline.switch_recording(attempt.open.recording.clone()).is_err() {
         return false;
     }
     // The goal counts only from the end of the set-up.
     show::finish(run);
-    run.player.wait_for(Vec::new());
+    run.timeline.wait_for(Vec::new());
     sync::sync_step(run, role, cx);
-    run.restore(attempt.open.now, attempt.open.end);
+    run.timeline.restore(attempt.open.now, attempt.open.end);
     run.branches = saved_run::restore_branches(&attempt);
     run.stage.queue = saved_run::restore_queue(&attempt.open);
-    run.sync();
     true
 }

@@ -113,26 +113,26 @@ fn has_settled(cluster: &Cluster) -> bool {
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
 pub(crate) fn show_effect(run: &mut Run, lesson: &LessonState, statement: &Statement, before: EventId) {
-    let is_busy = run.playback.playing || run.is_batching;
+    let is_busy = run.timeline.playback().playing || run.timeline.is_batching();
     if is_busy || lesson.lesson.is_none() && lesson.sheet.is_none() {
         return;
     }
     let goal = lesson.task().filter(|_| lesson.is_staged() && lesson.at.reached.is_none());
     let answer = AwaitedEffect::expected_for(statement);
-    let here = run.player.time_and_event_count();
+    let here = run.timeline.player().time_and_event_count();
     let (shows, events, end) = match answer {
         AwaitedEffect::Nothing => return,
         AwaitedEffect::Delivery => {
-            let done = run.player.events().iter().filter(|event| event.id > before);
+            let done = run.timeline.player().events().iter().filter(|event| event.id > before);
             (SegmentKind::Delivery, done.cloned().collect(), here)
         }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster
-            if stays_paused(&run.playback, &run.player, lesson, answer) =>
+            if stays_paused(run.timeline.playback(), run.timeline.player(), lesson, answer) =>
         {
             return;
         }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster => {
-            let (events, end) = play_ahead(&run.player, answer, goal);
+            let (events, end) = play_ahead(run.timeline.player(), answer, goal);
             (SegmentKind::ActionEffect, events, end)
         }
     };
@@ -143,37 +143,37 @@ pub(crate) fn show_effect(run: &mut Run, lesson: &LessonState, statement: &State
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
 pub(crate) fn let_time_pass(run: &mut Run, lesson: &LessonState) {
     prepare_for_action(run);
-    let (events, end) = play_ahead(&run.player, AwaitedEffect::Cluster, lesson.task());
+    let (events, end) = play_ahead(run.timeline.player(), AwaitedEffect::Cluster, lesson.task());
     play(run, SegmentKind::ActionEffect, &events, end, None);
 }
 
 /// Returns where the effect that is playing will end; `None` if none is playing.
 pub(crate) fn find_end_of_effect(run: &Run) -> Option<Moment> {
-    let segment = run.segment.as_ref().filter(|it| it.kind == SegmentKind::ActionEffect)?;
-    run.playback.playing.then_some(segment.end)
+    let segment = run.timeline.segment().filter(|it| it.kind == SegmentKind::ActionEffect)?;
+    run.timeline.playback().playing.then_some(segment.end)
 }
 
 /// Goes on showing an effect that a reload or a refused action has interrupted.
 pub fn resume(run: &mut Run, shows: SegmentKind, end: Moment) {
-    let events = preview_events(&run.player, end, MAX_EVENTS);
+    let events = preview_events(run.timeline.player(), end, MAX_EVENTS);
     play(run, shows, &events, end, None);
 }
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.
 fn play(run: &mut Run, shows: SegmentKind, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
-    let here = run.player.time_and_event_count();
-    let segment = run.segment.take().unwrap_or_else(|| Segment::empty(here));
+    let here = run.timeline.player().time_and_event_count();
+    let segment = run.timeline.segment_mut().take().unwrap_or_else(|| Segment::empty(here));
     if events.is_empty() {
-        run.segment = Some(segment.cut_at(here));
+        *run.timeline.segment_mut() = Some(segment.cut_at(here));
         return;
     }
     if let Some(event) = rewind_to {
-        run.player.seek_event(event);
-        run.sync();
+        run.timeline.move_to_event(event);
     }
-    let slowed = run.playback.slowdown();
-    run.segment = Some(Segment { end, kind: shows, ..segment }.paced(run.player.now(), events, slowed));
-    run.playback.play();
+    let slowed = run.timeline.playback().slowdown();
+    *run.timeline.segment_mut() =
+        Some(Segment { end, kind: shows, ..segment }.paced(run.timeline.player().now(), events, slowed));
+    run.timeline.playback_mut().play();
 }
 
 /// Simulates a copy of the run until the awaited effect, or until the goal if that comes soon after. Returns the events
@@ -219,25 +219,25 @@ fn stays_paused(playback: &Playback, player: &Player, lesson: &LessonState, answ
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.
 pub(crate) fn prepare_for_action(run: &mut Run) {
-    if !run.is_within_segment() {
+    if !run.timeline.is_within_segment() {
         return;
     }
-    match run.segment.take() {
+    match run.timeline.segment_mut().take() {
         Some(segment) if segment.kind == SegmentKind::ActionEffect => {
-            run.segment = Some(segment.cut_at(run.player.time_and_event_count()));
-            run.playback.pause(Pause::Waiting);
+            *run.timeline.segment_mut() = Some(segment.cut_at(run.timeline.player().time_and_event_count()));
+            run.timeline.playback_mut().pause(Pause::Waiting);
         }
         segment => {
-            run.segment = segment;
-            run.finish_segment();
+            *run.timeline.segment_mut() = segment;
+            run.timeline.finish_segment();
         }
     }
 }
 
 /// Skips to the end of a delivery, so that the next typed line sees its result.
 pub(crate) fn finish_delivery(run: &mut Run) {
-    let is_delivery = run.segment.as_ref().is_some_and(|segment| segment.kind == SegmentKind::Delivery);
-    if is_delivery && run.is_within_segment() {
-        run.finish_segment();
+    let is_delivery = run.timeline.segment().is_some_and(|segment| segment.kind == SegmentKind::Delivery);
+    if is_delivery && run.timeline.is_within_segment() {
+        run.timeline.finish_segment();
     }
 }

@@ -1,7 +1,5 @@
 //! Makes the picture, the marks and the caption show the point of the open step, and not what happened before it.
 
-use std::rc::Rc;
-
 use crate::check::Violation;
 use crate::features::inside;
 use crate::features::lessons::state::LessonState;
@@ -18,50 +16,50 @@ use crate::words::{self, Weight};
 
 /// Returns the number of events before the step's segment.
 fn count_earlier_events(run: &Run) -> usize {
-    let Some((time, count)) = run.segment.as_ref().map(|segment| segment.begin) else { return 0 };
-    let events = run.player.events();
+    let Some((time, count)) = run.timeline.segment().map(|segment| segment.begin) else { return 0 };
+    let events = run.timeline.player().events();
     events.len().min(events.partition_point(|event| event.at < time) + count as usize)
 }
 
 /// Removes the marks of messages that were lost before the step began. While the clock is off, they never expire.
 pub(super) fn hide_earlier_losses(run: &mut Run) {
-    let Some(oldest) = run.lost.iter().map(|mark| mark.at).min() else { return };
-    let earlier = &run.player.events()[..count_earlier_events(run)];
+    let Some(oldest) = run.timeline.lost().iter().map(|mark| mark.at).min() else { return };
+    let earlier = &run.timeline.player().events()[..count_earlier_events(run)];
+    let mut lost = Vec::new();
     for detail in earlier.iter().rev().take_while(|event| event.at >= oldest).flat_map(|event| &event.news) {
-        if let EventDetail::Lost(packet, _) = detail
-            && let Some(position) = run.lost.iter().position(|mark| mark.packet.id == packet.id)
-        {
-            Rc::make_mut(&mut run.lost).remove(position);
+        if let EventDetail::Lost(packet, _) = detail {
+            lost.push(packet.id);
         }
     }
+    lost.into_iter().for_each(|message| run.timeline.hide_loss(message));
 }
 
 /// Shows the caption of what decided the step, even if an earlier event of the step was more important.
 pub(super) fn caption_stop(run: &mut Run, lesson: &LessonState) {
     if let Some(violation) = find_violation(run, lesson).cloned() {
-        run.caption.show_violation(&violation, run.player.events(), &run.frame);
+        run.timeline.describe_violation(&violation);
     } else if let Some(event) = find_deciding_event(run).map(|event| event.id) {
-        run.caption.show_event(event, run.player.events(), &run.frame);
+        run.timeline.describe_event(event);
     }
 }
 
 /// Returns an invariant that the step has broken, preferably one that the step's scripts or conditions name.
 fn find_violation<'a>(run: &'a Run, lesson: &LessonState) -> Option<&'a Violation> {
-    let first = run.player.events().get(count_earlier_events(run))?.id;
+    let first = run.timeline.player().events().get(count_earlier_events(run))?.id;
     let lines = list_lines(lesson);
     let is_named = |violation: &&Violation| {
         lines.iter().filter_map(claim_of).any(|it| *it == Claim::Violated(violation.invariant))
     };
-    let mut new = run.frame.violations.iter().filter(|violation| violation.event >= first);
+    let mut new = run.timeline.frame().violations.iter().filter(|violation| violation.event >= first);
     new.clone().find(is_named).or(new.next())
 }
 
 /// Returns the event for which a `run until` has waited, or, while the clock is off, the most important event of the
 /// last statement. `None` if the script ends with a plain wait.
 fn find_deciding_event(run: &Run) -> Option<&Event> {
-    let events = run.player.events();
-    let latest = events.last().filter(|latest| latest.at == run.player.now())?;
-    if run.frame.cluster.settings.timers {
+    let events = run.timeline.player().events();
+    let latest = events.last().filter(|latest| latest.at == run.timeline.player().now())?;
+    if run.timeline.frame().cluster.settings.timers {
         return Some(latest).filter(|latest| words::weight(latest) != Weight::Dull);
     }
     let statement = events.iter().rposition(|event| matches!(event.trigger, Trigger::Act(_)))?;

@@ -14,12 +14,13 @@ use crate::words::language::phrase;
 
 /// Updates the outlook once the step's own playback is over.
 pub(super) fn sync_outlook(run: &mut Run, lesson: &mut Rc<LessonState>, is_over: bool) {
-    let is_clock_off = !run.player.checked().cluster.settings.timers;
-    if is_clock_off && is_over && run.playback.playing && run.player.next_at().is_none() {
-        run.playback.pause(Pause::Waiting);
-        run.caption.remark(run.now, phrase!("clock.off").to_string());
+    let is_clock_off = !run.timeline.player().checked().cluster.settings.timers;
+    if is_clock_off && is_over && run.timeline.playback().playing && run.timeline.player().next_at().is_none()
+    {
+        run.timeline.playback_mut().pause(Pause::Waiting);
+        run.timeline.remark(phrase!("clock.off").to_string());
     }
-    let outlook = Outlook { is_clock_off, ..assess(&run.player, lesson).unwrap_or_default() };
+    let outlook = Outlook { is_clock_off, ..assess(run.timeline.player(), lesson).unwrap_or_default() };
     if lesson.at.outlook != outlook {
         Rc::make_mut(lesson).at.outlook = outlook;
     }

@@ -41,7 +41,7 @@ pub fn shows_reason(lesson: &LessonState) -> bool {
 pub(crate) fn has_caption_as_text(page: &RunPage) -> bool {
     let Some(lesson) = page.lesson() else { return false };
     let has_no_exercise = lesson.step().is_some_and(|step| matches!(step.part, Part::Read));
-    lesson.is_staged() && has_no_exercise && page.run.player.events().last().is_some_and(is_note)
+    lesson.is_staged() && has_no_exercise && page.run.timeline.player().events().last().is_some_and(is_note)
 }
 
 /// Returns whether the summary of a plan has taken the place of its last goal.

@@ -122,7 +122,7 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         LessonAction::ResumeAttempt => return resume_attempt(lesson, run, cx),
         LessonAction::TakeOver => {
             attempt::keep(lesson, run, cx);
-            mark_stop(lesson, &run.player);
+            mark_stop(lesson, run.timeline.player());
             return adopt_run(lesson, run, cx);
         }
         LessonAction::ComeBack => return return_to_step(lesson, run, cx),
@@ -172,9 +172,9 @@ fn advance_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, locks: Locks
     let asks = matches!(lesson.step().map(|step| &step.part), Some(Part::Ask(_)));
     let at = &lesson.at;
     let is_unsolved = lesson.has_solution() && at.reached.is_none() && at.solution != SolutionState::Played;
-    match run.is_within_segment() {
-        true if run.playback.playing => run.play_on(None),
-        true => run.playback.play(),
+    match run.timeline.is_within_segment() {
+        true if run.timeline.playback().playing => run.timeline.play_on(None),
+        true => run.timeline.playback_mut().play(),
         false if asks && at.answer == AnswerState::Open => return Some(answers::reveal(lesson)),
         false if is_unsolved && !locks.has(Lock::Solutions) => {
             Rc::make_mut(lesson).at.solution = SolutionState::Played;
@@ -188,9 +188,9 @@ fn advance_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, locks: Locks
 /// Undoes one press of a presenter's clicker: goes to the note before, or hides the answer or the solution. Returns
 /// `None` at the step's first stop. `cue` is the note before the playhead, if there is one.
 fn go_back_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, cue: Option<Position>) -> Option<Sequel> {
-    let begin = run.segment.as_ref()?.begin;
+    let begin = run.timeline.segment()?.begin;
     if let Some(cue) = cue.filter(|cue| *cue > begin) {
-        run.go_to_event(moment_of(cue));
+        run.timeline.go_to_event(moment_of(cue));
         return Some(Sequel::Nothing);
     }
     let at = &mut Rc::make_mut(lesson).at;
@@ -298,7 +298,7 @@ pub(crate) fn go_on_to(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &m
     cx.screen.make_room_for_text();
     cx.screen.aside = None;
     cx.request(Request::Fetch(link.file.clone()));
-    run.segment = None;
+    *run.timeline.segment_mut() = None;
     let LessonState { homework, is_in_lecture, ends_plan, .. } = (**lesson_state).clone();
     *lesson_state = Rc::new(LessonState { homework, is_in_lecture, ends_plan, ..LessonState::new(link) });
 }
@@ -343,10 +343,10 @@ pub(crate) fn open_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &
 pub(crate) fn begin_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
     let Some(lesson) = lesson_state.lesson.clone() else { return };
     attempt::keep(lesson_state, run, cx);
-    let begins_new_run = has_left_script(&run.player, lesson_state);
+    let begins_new_run = has_left_script(run.timeline.player(), lesson_state);
     // A lesson that has only just loaded has no servers yet.
     let is_next = step == lesson_state.at.step + 1 && !lesson_state.at.servers.is_empty();
-    let earlier = is_next.then(|| options::read_assumptions(&run.player.checked().cluster));
+    let earlier = is_next.then(|| options::read_assumptions(&run.timeline.player().checked().cluster));
     let here = &lesson.steps[step];
     let open = Rc::make_mut(lesson_state);
     open.at = StepState { step, begins_new_run, earlier, ..StepState::default() };
@@ -377,7 +377,7 @@ fn begin_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
 /// Loads the step's run, and either plays its segment or skips to the end.
 pub(super) fn load_step_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, play: bool) {
     match build_step_run(lesson).and_then(|staged| open_staged_run(lesson, run, cx, &staged)) {
-        Ok(()) if play && show::is_under_way(run) => run.playback.play(),
+        Ok(()) if play && show::is_under_way(run) => run.timeline.playback_mut().play(),
         Ok(()) if play => {}
         Ok(()) => show::finish(run),
         Err(why) => Rc::make_mut(lesson).error = Some(why),
@@ -430,19 +430,23 @@ fn open_staged_run(
         .filter(|it| cx.screen.unknown_lock.is_some() || autosave::is_about_unsaved_run(it));
     let replaced_what_if = autosave::warn_if_unsaved(cx.services, &run.name);
     run.replace(player, cx.screen);
-    run.is_in_lesson = true;
+    run.timeline.begin_lesson();
     cx.screen.notice = replaced_what_if.or(report);
-    run.playback.end_fast_forward();
+    run.timeline.playback_mut().end_fast_forward();
     run.seen = None;
-    show::play_to(&mut run.player, staged.begin);
-    let (slowed, events) = (run.playback.slowdown(), show::preview_events(&run.player, staged.end));
-    let segment = Segment::of(staged, slowed).paced(staged.begin.0, &events, slowed);
-    run.sync();
-    run.playback.pause(Pause::Waiting);
-    run.playback.forget_choice();
-    run.segment = Some(segment);
+    run.timeline.play_to(staged.begin);
+    let (slowed, events) =
+        (run.timeline.playback().slowdown(), show::preview_events(run.timeline.player(), staged.end));
+    let segment = Segment { end: staged.end, noted: staged.noted, ..Segment::empty(staged.begin) }.paced(
+        staged.begin.0,
+        &events,
+        slowed,
+    );
+    run.timeline.playback_mut().pause(Pause::Waiting);
+    run.timeline.playback_mut().forget_choice();
+    *run.timeline.segment_mut() = Some(segment);
     let first = staged.recording.acts.len();
-    let mut at_end = run.player.clone();
+    let mut at_end = run.timeline.player().clone();
     show::play_to(&mut at_end, staged.end);
     let lesson_state = Rc::make_mut(lesson_state);
     lesson_state.at.shows_logs |= subject::needs_logs(lesson_state, &at_end.checked().cluster);
@@ -526,8 +530,8 @@ fn return_to_step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context)
     }
     load_step_run(lesson, run, cx, false);
     evidence::restore_close_up(run, cx);
-    if let Some(stop) = stop.filter(|stop| *stop < run.player.time_and_event_count()) {
-        run.go_to_event(moment_of(stop));
+    if let Some(stop) = stop.filter(|stop| *stop < run.timeline.player().time_and_event_count()) {
+        run.timeline.go_to_event(moment_of(stop));
     }
     attempt::request_resume(lesson, cx);
 }

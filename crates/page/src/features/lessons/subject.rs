@@ -43,13 +43,24 @@ fn of_story(page: &RunPage, story: Story) -> Subject {
         Story::Situation(example) => example.script,
         Story::Mistake(_) | Story::Solution | Story::Demo => &page.run.branches.unknown_comments,
     };
-    let stop = notes::count_passed(&page.run.player, &page.run.guide).max(1);
+    let stop = notes::count_passed(page.run.timeline.player(), &page.run.guide).max(1);
     let named = script.lines().filter_map(read_subject).filter(|(first, _)| *first <= stop);
     let is_ours = matches!(story, Story::Scenario(_) | Story::Situation(_));
     let named = named.max_by_key(|(first, _)| *first);
     let names = match named {
         Some((_, names)) => names,
-        None if page.run.player.recording().setup.given.iter().any(|given| !given.log.is_empty()) => "logs",
+        None if page
+            .run
+            .timeline
+            .player()
+            .recording()
+            .setup
+            .given
+            .iter()
+            .any(|given| !given.log.is_empty()) =>
+        {
+            "logs"
+        }
         None if is_ours => "ring",
         None => "data",
     };

@@ -26,12 +26,12 @@ use crate::timeline::playback::Pause;
 
 /// Updates the step's state from the run.
 pub(crate) fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
+    let is_over = run.timeline.segment().is_some_and(|segment| segment.is_over(run.timeline.player()));
     if let Role::Lesson(lesson) = role {
         sync_lesson(lesson, run, cx);
     }
     // In the learner's own run, a finished segment is not shown again.
-    run.segment.take_if(|_| is_over && !role.is_staged());
+    run.timeline.segment_mut().take_if(|_| is_over && !role.is_staged());
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -45,7 +45,7 @@ pub(super) fn sync_lesson(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut 
         Rc::make_mut(lesson).at.actions = 0;
     }
     if lesson.is_staged() {
-        let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
+        let is_over = run.timeline.segment().is_some_and(|segment| segment.is_over(run.timeline.player()));
         sync_staged_step(run, lesson, cx, is_over);
     }
 }
@@ -58,12 +58,13 @@ fn sync_staged_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Contex
         evidence::choose_picture(cx.screen, lesson);
     }
     let at = &lesson.at;
-    let (remark, actions) = (latest_note(run), actions(&run.player, at.setup_statement_count).count());
+    let (remark, actions) =
+        (latest_note(run), actions(run.timeline.player(), at.setup_statement_count).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
         let at = &mut Rc::make_mut(lesson).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
-    let has_more_notes = !lesson.at.shown && has_note_ahead(&run.player);
+    let has_more_notes = !lesson.at.shown && has_note_ahead(run.timeline.player());
     if lesson.at.has_more_notes != has_more_notes {
         Rc::make_mut(lesson).at.has_more_notes = has_more_notes;
     }
@@ -72,7 +73,11 @@ fn sync_staged_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Contex
         check_goal(run, lesson, cx);
     }
     outlook::sync_outlook(run, lesson, is_over);
-    let unmet = if is_over && !run.playback.playing { unmet_goals(&run.player, lesson) } else { Vec::new() };
+    let unmet = if is_over && !run.timeline.playback().playing {
+        unmet_goals(run.timeline.player(), lesson)
+    } else {
+        Vec::new()
+    };
     if lesson.at.unmet_goals != unmet {
         Rc::make_mut(lesson).at.unmet_goals = unmet;
     }
@@ -98,8 +103,8 @@ fn unmet_goals(player: &Player, lesson: &LessonState) -> Vec<usize> {
 
 /// Returns the latest note in the segment, ignoring the previous step's notes at the same moment.
 fn latest_note(run: &Run) -> Option<String> {
-    let segment = run.segment.as_ref()?;
-    let events = run.player.events().iter().rev().take_while(|event| event.at >= segment.begin.0);
+    let segment = run.timeline.segment()?;
+    let events = run.timeline.player().events().iter().rev().take_while(|event| event.at >= segment.begin.0);
     let notes: Vec<&str> = events.filter_map(note_of).collect();
     notes.first().filter(|_| notes.len() > segment.noted).map(|note| (*note).into())
 }
@@ -133,7 +138,7 @@ pub(super) fn has_left_script(player: &Player, lesson: &LessonState) -> bool {
 fn judge_answer(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     let AnswerState::Given(chosen) = lesson.at.answer else { return };
     let Some(Part::Ask(ask)) = lesson.step().map(|step| &step.part) else { return };
-    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| run.player.holds(&goal.condition));
+    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| run.timeline.player().holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
         _ if cx.surface.is_presenting => None,
@@ -148,14 +153,14 @@ fn judge_answer(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
 fn check_goal(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     let Some(task) = lesson.task() else { return };
     // After an attempt that didn't count, changing the past allows another one.
-    let goal_reached_revision =
-        matches!(lesson.at.reached, Some(Err(_))) && run.player.edition() != lesson.at.goal_reached_revision;
-    if goal_reached_revision || !run.player.is_waiting() {
+    let goal_reached_revision = matches!(lesson.at.reached, Some(Err(_)))
+        && run.timeline.player().edition() != lesson.at.goal_reached_revision;
+    if goal_reached_revision || !run.timeline.player().is_waiting() {
         let goals = task.goals.iter().map(|goal| goal.condition.clone()).collect();
-        run.player.wait_for(goals);
+        run.timeline.wait_for(goals);
         Rc::make_mut(lesson).at.reached = None;
     }
-    if run.player.conditions_met_at().is_some() && lesson.at.reached.is_none() {
+    if run.timeline.player().conditions_met_at().is_some() && lesson.at.reached.is_none() {
         record_success(run, lesson, cx);
     }
 }
@@ -165,9 +170,9 @@ fn record_success(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context)
     if !evidence::shows_close_up(cx.screen) && !may_be_typing_in_tool(cx) {
         cx.screen.close_tool();
     }
-    let graded = grade(&run.player, lesson);
-    run.playback.pause(Pause::Waiting);
-    let edition = run.player.edition();
+    let graded = grade(run.timeline.player(), lesson);
+    run.timeline.playback_mut().pause(Pause::Waiting);
+    let edition = run.timeline.player().edition();
     let at = &mut Rc::make_mut(lesson).at;
     (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
     if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
@@ -237,7 +242,7 @@ pub(crate) fn before_action(
     if is_for_task || !lesson.is_staged() {
         consequence::prepare_for_action(run);
     } else {
-        mark_stop(lesson, &run.player);
+        mark_stop(lesson, run.timeline.player());
     }
     Ok(())
 }
@@ -266,7 +271,7 @@ pub(crate) fn after_action(
     let is_choosing = matches!(statement, Statement::Set(_))
         && lesson.sheet.is_some()
         && cx.screen.tool() == Some(Tool::Settings);
-    if !run.runs_script() && !is_choosing {
+    if !run.timeline.runs_script() && !is_choosing {
         consequence::show_effect(run, lesson, statement, before);
     }
 }

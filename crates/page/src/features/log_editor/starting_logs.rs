@@ -118,10 +118,10 @@ pub fn setup(run: Option<&Run>, logs: &StartingLogs, mut given: Option<Given>) -
     all.extend(given);
     let mut setup = Setup { servers: rows.len() as u16, given: all, ..Setup::default() };
     // Keep the seed, settings and rules, unless they come from real servers, whose settings don't suit a simulated run.
-    if let Some(run) = run.filter(|run| !run.player.recording().is_real()) {
-        let cluster = &run.frame.cluster;
+    if let Some(run) = run.filter(|run| !run.timeline.player().recording().is_real()) {
+        let cluster = &run.timeline.frame().cluster;
         (setup.seed, setup.settings, setup.rules) =
-            (run.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
+            (run.timeline.player().recording().setup.seed, cluster.settings.clone(), cluster.rules);
     }
     setup
 }
@@ -137,8 +137,7 @@ pub fn begin(setup: Setup, down: &[usize]) -> Result<Run, String> {
         player.act(Statement::Kill(ServerId(*server as u16 + 1))).map_err(|refused| refused.to_string())?;
     }
     let mut run = Run::new(player);
-    run.playback.pause(Pause::Chosen);
-    run.sync();
+    run.timeline.playback_mut().pause(Pause::Chosen);
     Ok(run)
 }
 

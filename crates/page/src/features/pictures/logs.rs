@@ -45,7 +45,7 @@ pub(super) fn draw(page: &RunPage, palette: &Palette, letters: usize, has_ring: 
         has_discs: !has_ring,
         ..Room::default()
     };
-    let table = LogTable::of(&page.run.frame.cluster, room.with_details(&emphasis.pointing));
+    let table = LogTable::of(&page.run.timeline.frame().cluster, room.with_details(&emphasis.pointing));
     let left = MARGIN + (table.margins.head_letters * LETTER_WIDTH) as i32;
     let right = MARGIN + (table.letters() * LETTER_WIDTH) as i32;
     let ruler = Ruler { table: &table, left, hundred_letters: 100 * LETTER_WIDTH, right, font: FONT };

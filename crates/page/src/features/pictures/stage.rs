@@ -32,7 +32,7 @@ pub fn for_projector(ring: &Drawing, page: &RunPage, palette: &Palette) -> Drawi
 
 fn draw(ring: &Drawing, page: &RunPage, palette: &Palette, log_letters: usize) -> Drawing {
     let logs = logs::draw(page, palette, log_letters, true);
-    let data = data_table(&page.run.frame, palette);
+    let data = data_table(page.run.timeline.frame(), palette);
     let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
     let height = ring.height.max(data_top + data.height);
     let place = |part: &Drawing, x: f64, y: f64| {
@@ -57,7 +57,11 @@ fn draw(ring: &Drawing, page: &RunPage, palette: &Palette, log_letters: usize) -
         place(&data, ring.width, data_top),
     ];
     let stage = Drawing { marks: marks.concat(), width: ring.width + logs.width.max(data.width), height };
-    match write_red_line(&page.run.frame.cluster, &page.run.frame.violations, page.run.player.events()) {
+    match write_red_line(
+        &page.run.timeline.frame().cluster,
+        &page.run.timeline.frame().violations,
+        page.run.timeline.player().events(),
+    ) {
         Some(line) => slide::with_red_line(&stage, &line, palette),
         None => stage,
     }

@@ -76,7 +76,8 @@ impl Banner {
     /// Returns `None` if the page has nothing to do with real servers.
     pub fn of(page: &Page) -> Option<Banner> {
         let is_needed = page.services.live.is_some()
-            || page.run().is_some_and(|run| run.player.recording().is_real()) && !page.surface.is_embedded;
+            || page.run().is_some_and(|run| run.timeline.player().recording().is_real())
+                && !page.surface.is_embedded;
         is_needed.then(|| describe(page))
     }
 
@@ -95,8 +96,8 @@ impl Banner {
 #[inline(never)]
 fn describe(page: &Page) -> Banner {
     let live = page.services.live.as_deref();
-    let is_present =
-        matches!(page.activity, ActivityRef::Connecting) || page.run().is_some_and(Run::tracks_real_time);
+    let is_present = matches!(page.activity, ActivityRef::Connecting)
+        || page.run().is_some_and(|run| run.timeline.tracks_real_time());
     let tracked = live.filter(|_| is_present);
     let (showing, text) =
         tracked.map_or_else(|| describe_other_run(page), |live| describe_present(page.run(), live));
@@ -129,8 +130,8 @@ fn describe_progress(run: Option<&Run>, live: &Live) -> (DisplayMode, String) {
     let (Some(run), Some(feed)) = (run, &live.feed) else {
         return (DisplayMode::Connecting, phrase!("live.reading_journals").text().into());
     };
-    let delay = feed.received_until().max(run.now) - run.now;
-    if let Some((.., why)) = &run.player.timeline().refused {
+    let delay = feed.received_until().max(run.timeline.now()) - run.timeline.now();
+    if let Some((.., why)) = &run.timeline.player().timeline().refused {
         (DisplayMode::Differs, phrase!("live.differs", why = why.to_string()).to_string())
     } else if live.silence > MAX_SILENCE {
         (DisplayMode::Waiting, phrase!("live.no_news").text().into())
@@ -139,7 +140,8 @@ fn describe_progress(run: Option<&Run>, live: &Live) -> (DisplayMode, String) {
     } else if delay >= MIN_VISIBLE_DELAY {
         (DisplayMode::Behind, phrase!("live.behind", n = delay.0 / 1_000_000).to_string())
     } else {
-        let count = run.frame.cluster.machines.values().filter(|machine| machine.host.is_some()).count();
+        let count =
+            run.timeline.frame().cluster.machines.values().filter(|machine| machine.host.is_some()).count();
         (DisplayMode::Live, phrase!("live.processes", n = count).to_string())
     }
 }
@@ -149,13 +151,14 @@ fn describe_other_run(page: &Page) -> (DisplayMode, String) {
     let is_handover =
         |event: &Event| matches!(&event.trigger, Trigger::Act(act) if **act == RealEvent::Off.into());
     let is_real = page.run().is_some_and(|run| {
-        run.frame.cluster.is_replay() || run.frame.event.as_ref().is_some_and(is_handover)
+        run.timeline.frame().cluster.is_replay()
+            || run.timeline.frame().event.as_ref().is_some_and(is_handover)
     });
     let (showing, text) = match (is_real, page.with_run().is_some_and(|page| is_of_this_cluster(&page))) {
         (true, true) => (DisplayMode::Past, phrase!("live.what_real").text()),
         (true, false) => (DisplayMode::Recorded, phrase!("live.what_real_servers").text()),
         (false, true) => (DisplayMode::Simulated, phrase!("live.branch_real").text()),
-        (false, false) if page.run().is_some_and(|run| run.player.recording().is_real()) => {
+        (false, false) if page.run().is_some_and(|run| run.timeline.player().recording().is_real()) => {
             (DisplayMode::Simulated, phrase!("live.continues_real").text())
         }
         (false, false) => (DisplayMode::Simulated, phrase!("live.these_arent").text()),

@@ -8,6 +8,7 @@ use crate::live::order::Order;
 use crate::model::run::Run;
 use crate::raft::note::Note;
 use crate::raft::{Micros, Time};
+use crate::recording::Moment;
 use crate::recording::Player;
 use crate::recording::timeline::Category;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
@@ -102,17 +103,19 @@ fn describe_change(statement: &Statement) -> Option<String> {
 /// Plays the highlight from just before its beginning, as slowly as an audience can bear.
 pub(crate) fn replay(run: &mut Run, live: &mut Live) {
     let Some(Highlight { began, ended, .. }) = live.highlight else { return };
-    run.playback.slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
+    run.timeline.playback_mut().slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
     (run.selection, run.explanation) = (None, None);
-    run.seek(Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(run.playback.slowdown()))));
-    run.playback.play();
+    run.timeline
+        .seek(Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(run.timeline.playback().slowdown()))));
+    run.timeline.playback_mut().play();
     live.replays_highlight = true;
 }
 
 /// Pauses a replay at the end of the highlight.
 pub(crate) fn stop_at_end(run: &mut Run, live: &mut Live) {
     if live.replays_highlight
-        && let Some(highlight) = live.highlight.clone().filter(|highlight| run.now >= highlight.ended)
+        && let Some(highlight) =
+            live.highlight.clone().filter(|highlight| run.timeline.now() >= highlight.ended)
     {
         show_end(run, live, &highlight);
     }
@@ -122,17 +125,16 @@ pub(crate) fn stop_at_end(run: &mut Run, live: &mut Live) {
 pub(crate) fn explain(run: &mut Run, live: &mut Live) -> Option<EventId> {
     let highlight = live.highlight.clone()?;
     // The events that led to it may no longer be in memory.
-    run.player.seek(Time(highlight.began.0.saturating_sub(1)));
-    run.player.run_to(highlight.ended);
+    run.timeline.move_to(Moment::end_of(Time(highlight.began.0.saturating_sub(1))));
+    run.timeline.play_until(highlight.ended);
     show_end(run, live, &highlight);
     Some(highlight.event)
 }
 
 fn show_end(run: &mut Run, live: &mut Live, highlight: &Highlight) {
     live.replays_highlight = false;
-    run.playback.pause(Pause::Waiting);
-    run.guide.shows_events = true;
-    run.player.seek_event(highlight.event);
-    run.sync();
-    run.caption.show_event(highlight.event, run.player.events(), &run.frame);
+    run.timeline.playback_mut().pause(Pause::Waiting);
+    run.timeline.set_shows_event(true);
+    run.timeline.move_to_event(highlight.event);
+    run.timeline.describe_event(highlight.event);
 }

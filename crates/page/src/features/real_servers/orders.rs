@@ -46,8 +46,9 @@ pub(crate) fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, 
         (current.answer, current.highlight) = (before.answer, before.highlight);
     }
     let is_outdated = |run: &Run| {
-        let is_other_run = current.feed.as_ref().is_some_and(|feed| !feed.continues(run.player.recording()));
-        is_other_run && run.tracks_real_time()
+        let is_other_run =
+            current.feed.as_ref().is_some_and(|feed| !feed.continues(run.timeline.player().recording()));
+        is_other_run && run.timeline.tracks_real_time()
     };
     if activity.is_connecting() || activity.run().is_some_and(is_outdated) {
         current.load();
@@ -71,7 +72,7 @@ pub(crate) fn on_reply(
     statement: Statement,
     reply: OrderReply,
 ) -> Option<Vec<Statement>> {
-    let is_live = run.is_live();
+    let is_live = run.timeline.is_live();
     let line = match reply {
         OrderReply::OnlySimulated(why) if is_live => {
             let rest = std::mem::take(&mut live.outbox.queue);
@@ -99,9 +100,9 @@ pub(crate) fn on_reply(
 
 /// Says why a statement has opened a simulated branch of a real run.
 pub(crate) fn describe_fork(run: &Run, statement: &Statement) -> String {
-    let why = match run.tracks_real_time() {
+    let why = match run.timeline.tracks_real_time() {
         true => phrase!("live.impossible", statement = statement.to_string()).to_string(),
         false => phrase!("live.past_real").text().into(),
     };
-    phrase!("live.branched", why = why, time = clock::seconds(run.now)).to_string()
+    phrase!("live.branched", why = why, time = clock::seconds(run.timeline.now())).to_string()
 }

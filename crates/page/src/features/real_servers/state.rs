@@ -4,9 +4,10 @@ use std::collections::VecDeque;
 
 use crate::model::msg::Effect;
 use crate::raft::Time;
-use crate::recording::{Feed, Player};
+use crate::recording::Feed;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
+use crate::timeline::Timeline;
 
 /// A report from the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,7 +47,7 @@ pub enum OrderReply {
 }
 
 /// Everything about the real cluster. It stays while other runs are open.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct Live {
     pub connection: Connection,
     /// The number of connections that were asked for so far.
@@ -90,19 +91,10 @@ pub enum Connection {
 }
 
 /// A player that replays a new recording off screen, so that the picture doesn't race through it.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Loading {
-    pub player: Player,
+    pub timeline: Timeline,
     pub until: Time,
-}
-
-/// Whether the playhead keeps up with the real cluster.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tracking {
-    #[default]
-    Off,
-    /// Tracking is on, and last moved the playhead to this time. Any other seek turns it off.
-    At(Time),
 }
 
 /// The statements on their way to the cluster.

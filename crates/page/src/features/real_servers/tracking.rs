@@ -4,6 +4,7 @@ use crate::features::real_servers::state::{Connection, Live, Loading};
 use crate::model::page::RunPage;
 use crate::raft::Time;
 use crate::recording::Player;
+use crate::timeline::{self, Timeline};
 
 /// The lines between two looks at the stopwatch. With many clients, the judge can take milliseconds for one.
 const LINES_PER_BATCH: u32 = 16;
@@ -17,7 +18,9 @@ impl Live {
     pub fn load(&mut self) {
         let Some(feed) = &self.feed else { return };
         match Player::open(feed.recording().clone()) {
-            Ok(player) => self.loading = Some(Loading { player, until: feed.received_until() }),
+            Ok(player) => {
+                self.loading = Some(Loading { timeline: Timeline::new(player), until: feed.received_until() })
+            }
             Err(why) => {
                 (self.feed, self.loading, self.connection) =
                     (None, None, Connection::Unreadable(why.to_string()))
@@ -26,44 +29,49 @@ impl Live {
     }
 
     /// Plays towards `goal` for about `millis` milliseconds. Returns whether it has arrived.
-    pub fn play(&mut self, player: &mut Player, goal: Time, stopwatch: fn() -> f64, millis: f64) -> bool {
+    pub fn play(&mut self, timeline: &mut Timeline, goal: Time, stopwatch: fn() -> f64, millis: f64) -> bool {
         let deadline = stopwatch() + millis;
-        (0..MAX_BATCHES_PER_FRAME).take_while(|_| stopwatch() < deadline).any(|_| {
-            let reach = self.supply(player, goal, LINES_PER_BATCH);
-            player.seek_towards(reach, LINES_PER_BATCH) && reach == goal
+        timeline::jump(timeline, |timeline| {
+            (0..MAX_BATCHES_PER_FRAME).take_while(|_| stopwatch() < deadline).any(|_| {
+                let reach = self.supply(timeline, goal, LINES_PER_BATCH);
+                timeline.play_towards(reach, LINES_PER_BATCH) && reach == goal
+            })
         })
     }
 
     /// Gives a player up to `max` more lines if it needs them to reach `goal`. Returns how far it can play.
-    pub(crate) fn supply(&mut self, player: &mut Player, goal: Time, max: u32) -> Time {
-        let Some(feed) = &mut self.feed else { return player.now() };
+    pub(crate) fn supply(&mut self, timeline: &mut Timeline, goal: Time, max: u32) -> Time {
+        let Some(feed) = &mut self.feed else { return timeline.player().now() };
         if feed.read_until() <= goal
             && let Err(why) = feed.read(max)
         {
             self.connection = Connection::Unreadable(why);
         }
-        feed.supply(player);
+        timeline.supply(feed);
         goal.min(feed.read_until())
     }
 }
 
 /// Returns whether the open run, or the run that it branched from, is one of the watched cluster.
 pub(crate) fn is_of_this_cluster(page: &RunPage) -> bool {
-    let (feed, run) =
-        (page.services.live.as_ref().and_then(|live| live.feed.as_ref()), page.run.player.recording());
+    let (feed, run) = (
+        page.services.live.as_ref().and_then(|live| live.feed.as_ref()),
+        page.run.timeline.player().recording(),
+    );
     run.is_real() && feed.is_some_and(|feed| feed.recording().setup.seed == run.setup.seed)
 }
 
 /// Returns whether the open run is what the watched cluster did, up to its end.
 pub(crate) fn shows_real_run(page: &RunPage) -> bool {
-    is_of_this_cluster(page) && page.run.player.recording().simulated_from().is_none()
+    is_of_this_cluster(page) && page.run.timeline.player().recording().simulated_from().is_none()
 }
 
 /// Returns whether nothing can change until the servers send something.
 #[inline(never)]
 pub(crate) fn is_idle(page: &RunPage) -> bool {
     let Some(live) = &page.services.live else { return false };
-    let has_played_all = live.feed.as_ref().is_none_or(|feed| page.run.player.now() >= feed.received_until());
+    let has_played_all =
+        live.feed.as_ref().is_none_or(|feed| page.run.timeline.player().now() >= feed.received_until());
     let is_cut_off = match live.connection {
         Connection::Unreadable(_) => true,
         Connection::Lost | Connection::Waiting(_) => has_played_all,

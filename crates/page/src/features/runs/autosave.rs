@@ -39,13 +39,14 @@ fn is_touched(page: &RunPage) -> bool {
 
 /// Returns whether the run differs from that of the opening screen.
 pub(crate) fn has_changes(page: &RunPage) -> bool {
-    has_own_statements(page) || page.run.player.recording().setup != first_setup()
+    has_own_statements(page) || page.run.timeline.player().recording().setup != first_setup()
 }
 
 pub(crate) fn has_own_statements(page: &RunPage) -> bool {
     // Until real servers have answered, the open run is only a placeholder, and so isn't worth saving.
     let has_waiting = !page.run.stage.queue.is_empty() && !matches!(page.role, Role::Live);
-    has_waiting || page.run.player.recording().acts.len() > usize::from(page.run.guide.has_only_auto_write)
+    has_waiting
+        || page.run.timeline.player().recording().acts.len() > usize::from(page.run.guide.has_only_auto_write)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.
@@ -54,7 +55,7 @@ pub(crate) fn is_storable(page: &RunPage) -> bool {
         let saved: usize = run.setup.saved.iter().map(|saved| saved.bytes.len()).sum();
         saved + run.acts.len() * REAL_LINE_BYTES <= MAX_REAL_RUN_BYTES
     };
-    let run = page.run.player.recording();
+    let run = page.run.timeline.player().recording();
     !run.is_real()
         || page.services.live.is_none()
             && is_small(run)
@@ -72,7 +73,7 @@ pub(crate) fn check_saved(run: &Run, screen: &mut Screen) -> bool {
 /// closed.
 pub(crate) fn branch_off(run: &mut Run, cx: &mut Context, how: &str) -> bool {
     if !check_saved(run, cx.screen) {
-        run.caption.refuse(run.now, &cx.screen.status);
+        run.timeline.refuse(&cx.screen.status);
         return false;
     }
     cx.request(crate::model::context::Request::SaveClosed(close(run)));

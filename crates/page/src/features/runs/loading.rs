@@ -28,13 +28,12 @@ pub(crate) fn open_saved_run(
     player.set_origin(origin.clone());
     load_run(run, role, cx, player);
     run.output_mut().clear(0);
-    run.playback.pause(Pause::Waiting);
-    saved.speed.into_iter().for_each(|stop| run.playback.choose_speed(stop));
-    run.restore(*now, *end);
-    run.sync();
+    run.timeline.playback_mut().pause(Pause::Waiting);
+    saved.speed.into_iter().for_each(|stop| run.timeline.playback_mut().choose_speed(stop));
+    run.timeline.restore(*now, *end);
     run.stage.queue = saved_run::restore_queue(&saved.open);
     run.branches = saved_run::restore_branches(saved);
-    let console = phrase!("open.continues", n = run.player.recording().acts.len()).to_string();
+    let console = phrase!("open.continues", n = run.timeline.player().recording().acts.len()).to_string();
     run.print(LineContent::Remark(console));
     run.is_unverified = true;
     report_alteration(run, &mut cx.screen.notice);
@@ -45,16 +44,16 @@ pub(crate) fn open_saved_run(
     run.demo = Demo::read(&saved.comments);
     run.guide.ending_revision = None;
     // The run may be saved before the next message, and only the marks that were found are saved.
-    update_marks(&mut run.demo, &run.player);
+    update_marks(&mut run.demo, run.timeline.player());
     Ok(())
 }
 
 /// Says which statement of an opened run the cluster has refused, if any, once the run has arrived at its playhead.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn report_alteration(run: &mut Run, notice: &mut Option<Notice>) {
-    run.is_unverified = run.seek_goal().is_some();
-    if let Some((at, statement, why)) = &run.player.timeline().refused
-        && !run.player.is_foreign()
+    run.is_unverified = run.timeline.seek_goal().is_some();
+    if let Some((at, statement, why)) = &run.timeline.player().timeline().refused
+        && !run.timeline.player().is_foreign()
         && !run.is_unverified
     {
         let when = clock::seconds(*at);
@@ -87,7 +86,7 @@ pub(crate) fn begin_with(run: &mut Run, role: &mut Role, cx: &mut Context, playe
 pub fn load_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
     run.replace(player, cx.screen);
     if let Role::Lesson(lesson) = role {
-        run.is_in_lesson = true;
+        run.timeline.begin_lesson();
         Rc::make_mut(lesson).at.away |= lesson.is_loaded();
     }
 }

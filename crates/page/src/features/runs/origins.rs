@@ -16,15 +16,19 @@ pub(crate) const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 /// Warns once if the run has reached its limit of memory, and once as soon as a difference is detected.
 pub(crate) fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec<Effect>) {
     // Each statement clears the notice, so the warning waits for the last line of a paste or a script.
-    let has_more_lines = run.runs_script() || !run.stage.queue.is_empty();
-    if run.player.exceeds_memory_limit() && !run.is_large && !run.tracks_real_time() && !has_more_lines {
+    let has_more_lines = run.timeline.runs_script() || !run.stage.queue.is_empty();
+    if run.timeline.player().exceeds_memory_limit()
+        && !run.is_large
+        && !run.timeline.tracks_real_time()
+        && !has_more_lines
+    {
         run.is_large = true;
         *notice = Some(Notice { text: phrase!("open.memory").text().into(), offer: None });
     }
-    if run.is_batching || run.told_of_origin || !run.player.is_foreign() {
+    if run.timeline.is_batching() || run.told_of_origin || !run.timeline.player().is_foreign() {
         return;
     }
-    let Some(text) = run.player.describe_divergence(run.latest) else { return };
+    let Some(text) = run.timeline.player().describe_divergence(run.timeline.latest()) else { return };
     run.told_of_origin = true;
     run.print(LineContent::Refused(text.clone()));
     *notice = Some(Notice { text, offer: None });
@@ -33,11 +37,14 @@ pub(crate) fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec
 
 /// Asks the browser layer whether the release that recorded the run is deployed.
 fn find_release(run: &Run, effects: &mut Vec<Effect>) {
-    let origin = run.player.origin();
+    let origin = run.timeline.player().origin();
     let Some((_, name)) = RELEASES.iter().find(|(core, _)| *core == origin.core_version) else { return };
-    let recording = run.player.recording().clone();
+    let recording = run.timeline.player().recording().clone();
     // That release reads no links with branches.
-    let open = SavedBranch { now: run.moment(), ..SavedBranch::new(recording, run.latest, origin) };
+    let open = SavedBranch {
+        now: run.timeline.moment(),
+        ..SavedBranch::new(recording, run.timeline.latest(), origin)
+    };
     effects
         .push(Effect::FindRelease { name, fragment: Link { run: open.into(), ..Link::default() }.encode() });
 }

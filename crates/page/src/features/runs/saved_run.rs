@@ -23,16 +23,16 @@ pub fn write(run: &Run) -> String {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn capture(run: &Run) -> SavedRun {
     let open = SavedBranch {
-        recording: run.player.recording().clone(),
-        end: run.latest,
-        now: run.moment(),
-        origin: run.player.origin(),
+        recording: run.timeline.player().recording().clone(),
+        end: run.timeline.latest(),
+        now: run.timeline.moment(),
+        origin: run.timeline.player().origin(),
         waiting: capture_queue(&run.stage.queue),
     };
     SavedRun {
         open,
         branches: capture_branches(&run.branches),
-        speed: Some(run.playback.stop),
+        speed: Some(run.timeline.playback().stop),
         comments: run.demo.write() + &run.branches.unknown_comments,
     }
 }

@@ -14,9 +14,10 @@ use crate::features::stage::state::Mistake;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::run::Run;
-use crate::recording::{Author, Moment, Player, Timed};
+use crate::recording::{Author, Moment, Timed};
 use crate::script::session::LineProgress;
 use crate::script::{self, Error, Line, LineResult, Session};
+use crate::timeline::Timeline;
 use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
@@ -33,7 +34,7 @@ pub(super) fn run_next(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool
     let Some((number, text)) = script.lines.get(index) else { return false };
     // Until the line has run, the run is the script's, even if this is its last line.
     run.script = Some(Rc::new(ScriptRunner { lines_run: index, ..(*script).clone() }));
-    run.playback.pause(Pause::Waiting);
+    run.timeline.playback_mut().pause(Pause::Waiting);
     let is_refusal_expected = || script.lines.get(index + 1).is_some_and(|(_, next)| expects_refusal(next));
     let failure = match script::parse_line(text) {
         Ok(Some(line)) if !line.is_set_up() && !matches!(line, Line::Help(_) | Line::Case(_)) => {
@@ -85,9 +86,10 @@ fn run_parsed(
     is_refusal_expected: bool,
 ) -> Option<String> {
     let progress = Rc::make_mut(&mut run.script_progress);
-    return_to_script(&mut run.player, progress);
-    let mut statements = run.player.executed_statement_count();
-    run.last_statement = LastStatement { asker: progress.session.asker, ..LastStatement::since(&run.player) };
+    return_to_script(&mut run.timeline, progress);
+    let mut statements = run.timeline.player().executed_statement_count();
+    run.last_statement =
+        LastStatement { asker: progress.session.asker, ..LastStatement::since(run.timeline.player()) };
     let mut acts = Vec::new();
     let result = advance_session(progress, text, line, &mut acts);
     let end = position_of(&progress.session);
@@ -97,13 +99,14 @@ fn run_parsed(
 
     go_to(run, new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }));
     if let Some(result) = result {
-        statements = if new_act.is_some() { run.player.executed_statement_count() + 1 } else { statements };
+        statements =
+            if new_act.is_some() { run.timeline.player().executed_statement_count() + 1 } else { statements };
         print_and_record(run, role, cx, text, result, new_act);
         // An assignment's locks may refuse what the session has done.
         failure = failure.or(run.last_statement.refused.clone());
     }
 
-    let player = &run.player;
+    let player = run.timeline.player();
     let progress = Rc::make_mut(&mut run.script_progress);
     let (at, after) = player.time_and_event_count();
     let moment = Moment { at, after: Some(after) };
@@ -118,11 +121,11 @@ fn run_parsed(
 
 /// Brings the player and the session to where the next line runs: after the previous line, or at the playhead if the
 /// visitor has changed the run since.
-fn return_to_script(player: &mut Player, progress: &mut ScriptProgress) {
-    let position = progress.position.filter(|position| position.revision == player.edition());
-    position.iter().for_each(|position| player.go_to(position.moment));
+fn return_to_script(timeline: &mut Timeline, progress: &mut ScriptProgress) {
+    let position = progress.position.filter(|position| position.revision == timeline.player().edition());
+    position.iter().for_each(|position| timeline.move_to(position.moment));
     if position.is_none() || !progress.session.has_begun() {
-        progress.session.watched = Some(player.checked().clone());
+        progress.session.watched = Some(timeline.player().checked().clone());
     }
 }
 
@@ -153,13 +156,12 @@ fn position_of(session: &Session) -> Moment {
 }
 
 fn go_to(run: &mut Run, moment: Moment) {
-    run.player.go_to(moment);
+    run.timeline.expire_caption();
+    run.timeline.move_to(moment);
     // Only this extends the timeline beyond the latest event.
-    if run.player.moment().after.is_none() {
-        run.player.run_to(moment.at);
+    if run.timeline.player().moment().after.is_none() {
+        run.timeline.play_until(moment.at);
     }
-    run.caption.allow_replacement();
-    run.sync();
 }
 
 /// Adds a line's statement to the recording, or else lists the line with its result.

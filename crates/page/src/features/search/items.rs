@@ -6,6 +6,7 @@ use crate::features::commands::console::edit::Edit;
 use crate::features::rules::state::SearchAction;
 use crate::features::rules::worker::protected_invariant;
 use crate::features::search::action::PaletteAction;
+use crate::features::search::places;
 use crate::features::search::state::Item;
 use crate::features::search::{files, glossary, links, schedule, starting_points};
 use crate::features::stage::action_list::{self, ListedAction};
@@ -25,7 +26,6 @@ use crate::script::statements::STATEMENTS;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
-use crate::timeline::places;
 use crate::timeline::playback::SPEEDS;
 use crate::words::language::{Phrase, TableText, phrase};
 use crate::words::rule_order;
@@ -41,7 +41,7 @@ pub fn all(page: &Page) -> Vec<Item> {
             &usual
         }
     };
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let is_selected = matches!(run.selection, Some(Selection::Server(_) | Selection::Entry(..)));
     let actions = ACTIONS.iter().filter(|action| is_selected || action.group != Group::Servers);
     let mut items: Vec<Item> = actions.map(action_item).collect();

@@ -18,7 +18,7 @@ pub(super) fn all(run: &Run) -> Vec<Item> {
         };
         Item::new(phrase!("help.faults").text(), name.to_string(), hint, action)
     };
-    let schedule = run.frame.cluster.schedule();
+    let schedule = run.timeline.frame().cluster.schedule();
     let mut items = vec![match schedule.and_then(Schedule::random_faults) {
         Some(_) => item(phrase!("palette.random.off"), Statement::RandomFaults(None)),
         None => item(phrase!("palette.random"), Statement::RandomFaults(Some(RandomFaults::default()))),

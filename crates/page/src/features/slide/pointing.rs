@@ -28,11 +28,11 @@ pub fn of(page: &RunPage) -> Pointing {
 
 /// Returns the harm that a slide shows; `None` if there is none, if a question is open, and outside slides.
 pub fn find_harm(page: &RunPage) -> Option<HarmCard> {
-    let frame = &page.run.frame;
+    let frame = page.run.timeline.frame();
     if !has_harm(page) || !is_slide(page) {
         return None;
     }
-    let mut card = HarmCard::of(&frame.cluster, &frame.violations, page.run.player.events())?;
+    let mut card = HarmCard::of(&frame.cluster, &frame.violations, page.run.timeline.player().events())?;
     if page.lesson().is_some_and(|lesson| lesson.is_for_beginners()) {
         card.guarantee = None;
     }
@@ -40,11 +40,11 @@ pub fn find_harm(page: &RunPage) -> Option<HarmCard> {
 }
 
 fn of_story(page: &RunPage) -> Pointing {
-    Pointing::find(&notes::slide(page.run).text.unwrap_or_default(), &page.run.frame.cluster, &[])
+    Pointing::find(&notes::slide(page.run).text.unwrap_or_default(), &page.run.timeline.frame().cluster, &[])
 }
 
 fn of_step(page: &RunPage, lesson: &LessonState) -> Pointing {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let names = list_client_names(lesson);
     let view = find_view(lesson);
     // A step's whole prose names nearly everything, so only a slide's caption points.

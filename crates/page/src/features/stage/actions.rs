@@ -12,7 +12,7 @@ use crate::words::language::phrase;
 
 /// Returns the statements for a user action, or a message that explains why there are none.
 pub fn statements(page: &RunPage, action: UserAction) -> Result<Vec<Statement>, &'static str> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let missing = match action {
         // In the past, a heal that changes nothing would still create a branch.
         UserAction::Heal if !cluster.network.any_cut() => return Err(phrase!("keys.no_cut").text()),
@@ -44,7 +44,7 @@ pub fn add_server(run: &Run) -> Action {
 }
 
 fn add_next_server(run: &Run) -> Statement {
-    let server = run.stage.unused_server(&run.frame.cluster);
+    let server = run.stage.unused_server(&run.timeline.frame().cluster);
     Statement::Add { server, learner: false, at: None }
 }
 
@@ -59,7 +59,7 @@ pub fn is_offered(page: &RunPage, policy: &Policy, action: &Action) -> bool {
 
 /// Returns the link or message after the selected one, wrapping around.
 pub(crate) fn next_selection(run: &Run, kind: SelectableKind) -> Option<Selection> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let all: Vec<Selection> = match kind {
         SelectableKind::Message => {
             cluster.network.in_flight.keys().copied().map(Selection::Message).collect()
@@ -73,7 +73,7 @@ pub(crate) fn next_selection(run: &Run, kind: SelectableKind) -> Option<Selectio
 
 /// Returns the links of the selected server, of the selected link's first end, or else of the first server.
 fn links(run: &Run) -> Vec<Selection> {
-    let machines = &run.frame.cluster.machines;
+    let machines = &run.timeline.frame().cluster.machines;
     let of_link = match run.selection {
         Some(Selection::Link(Ends { from: Party::Server(id), .. })) => Some(id),
         _ => None,

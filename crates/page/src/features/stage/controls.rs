@@ -11,7 +11,7 @@ use crate::features::guide;
 use crate::features::screen;
 use crate::features::stage::actions;
 use crate::features::stage::next_server;
-use crate::features::stage::state::{Mistake, SkipTarget, Stage};
+use crate::features::stage::state::{Mistake, Stage};
 use crate::model::action::{Action, Command, UserAction};
 use crate::model::activity::Role;
 use crate::model::context::{Context, Request};
@@ -25,6 +25,7 @@ use crate::recording::Author;
 use crate::script::{self, Line};
 use crate::sim::statement::Statement;
 use crate::story::{self, Action as Button, Scene};
+use crate::timeline::job::SkipTarget;
 use crate::timeline::playback::REAL_TIME;
 
 /// The beginning of the command that stores the visitor's name.
@@ -102,7 +103,7 @@ fn run_shortcut(run: &mut Run, role: &mut Role, cx: &mut Context, action: UserAc
         Ok(statements) => commands::press(run, role, cx, statements),
         Err(why) => {
             run.print(LineContent::Remark(why.into()));
-            run.caption.refuse(run.now, why);
+            run.timeline.refuse(why);
         }
     }
 }
@@ -116,25 +117,27 @@ fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements
         crate::features::branches::name_after_fault(run, &fault);
     }
     // The chart shows what a fault costs the clients. With a rule off, the harm shows in the logs instead.
-    if !run.frame.cluster.rules.are_modified() {
+    if !run.timeline.frame().cluster.rules.are_modified() {
         cx.screen.open.set(Pane::Chart, true);
     }
     // On a small screen, the tool would cover the picture.
     if cx.surface.is_small {
         cx.screen.close_if_open(Tool::Settings);
     }
-    run.playback.choose_speed(REAL_TIME);
-    run.playback.play();
+    run.timeline.playback_mut().choose_speed(REAL_TIME);
+    run.timeline.playback_mut().play();
 }
 
 /// Runs the action of one of the three buttons, and resumes playback.
 fn press_button(run: &mut Run, role: &mut Role, cx: &mut Context, action: Button) {
-    run.guide.pressed_at = Some(run.now);
+    run.guide.pressed_at = Some(run.timeline.now());
     run.stage.target.take_if(|_| action == Button::Split);
     // The leader may change while a write waits. In a split, the button has chosen a side.
-    let keeps_server = !cx.page(run, role).policy().takes_turns() || Scene::of(&run.frame.cluster).is_split();
+    let keeps_server =
+        !cx.page(run, role).policy().takes_turns() || Scene::of(&run.timeline.frame().cluster).is_split();
     for mut statement in
-        guide::adapt_offer(&cx.page(run, role), story::offer(&run.frame.cluster, action)).statements
+        guide::adapt_offer(&cx.page(run, role), story::offer(&run.timeline.frame().cluster, action))
+            .statements
     {
         if let Statement::Ask { operation, .. } = &mut statement {
             operation.at.take_if(|_| !keeps_server);

@@ -29,7 +29,7 @@ type Fault = (Phrase, Vec<Statement>);
 /// Returns no buttons while a story or a script is open, because those explain their faults themselves.
 pub fn list(page: &RunPage) -> Vec<Choice> {
     let is_narrated = notes::are_told(page) || page.run.script.is_some();
-    let run = page.run.player.recording();
+    let run = page.run.timeline.player().recording();
     let is_fresh = run.acts.is_empty() && run.setup == first_setup();
     if is_narrated || is_fresh || run.is_real() || !page.policy().offers_setup() {
         Vec::new()
@@ -40,13 +40,13 @@ pub fn list(page: &RunPage) -> Vec<Choice> {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(page: &RunPage) -> Vec<Choice> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let faults = schedule::list_active(page)
         .into_iter()
         .chain(others(cluster))
         .chain(machines(cluster))
         .chain(links(cluster))
-        .chain(settings(cluster, &page.run.player.recording().setup));
+        .chain(settings(cluster, &page.run.timeline.player().recording().setup));
     faults.map(|(text, undo)| Choice::of_statements(page, text.to_string(), &undo)).collect()
 }
 

@@ -43,7 +43,7 @@ pub fn open(page: &RunPage) -> Option<Menu> {
     let subject = page.run.selection.filter(|_| page.has_menu())?;
     let mut menu = match subject {
         Selection::Client(id) => of_client(page, id)?,
-        _ => of_part(&page.run.frame.cluster, subject)?,
+        _ => of_part(&page.run.timeline.frame().cluster, subject)?,
     };
     let policy = page.policy();
     menu.items.retain(|item| policy.allows(&item.action));
@@ -65,14 +65,14 @@ pub fn of_part(cluster: &Cluster, subject: Selection) -> Option<Menu> {
 
 /// Says what a message refuses, and why. Returns `None` if it is no refusal, or if a lesson's question is open.
 pub fn explain_refusal(page: &RunPage, packet: &Packet) -> Option<String> {
-    let refusal = find_refusal(page.run.player.events(), packet).filter(|_| !page.is_asking())?;
+    let refusal = find_refusal(page.run.timeline.player().events(), packet).filter(|_| !page.is_asking())?;
     Some(words::explain_refusal(refusal).in_selected_words().to_string())
 }
 
 /// Says why the votes that are drawn on a link were refused. Returns `None` if it has none, or if a lesson's question is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn explain_refused_votes(page: &RunPage, Ends { from, to, .. }: Ends) -> Option<String> {
-    let tallies = Tallies::of(&page.run.frame.cluster, page.run.player.events());
+    let tallies = Tallies::of(&page.run.timeline.frame().cluster, page.run.timeline.player().events());
     let mut sentences = Vec::new();
     for ballot in tallies.ballots.iter().filter(|it| it.denial.is_some() && !page.is_asking()) {
         if [ballot.voter, ballot.candidate].iter().all(|id| [from, to].contains(&(*id).into())) {
@@ -155,7 +155,7 @@ fn of_client(page: &RunPage, id: ClientId) -> Option<Menu> {
     };
     let write = NextSetCommand::of(page).statement();
     let mut items = vec![item(Symbol::Log, write.to_string(), write)];
-    if page.run.frame.cluster.clients.get(&id)?.open.is_some() {
+    if page.run.timeline.frame().cluster.clients.get(&id)?.open.is_some() {
         items.push(item(Symbol::Slow, phrase!("bar.ask_next").to_string(), Statement::Timeout(id.into())));
     }
     Some(Menu { subject: Selection::Client(id), title: id.to_string(), state: String::new(), items })

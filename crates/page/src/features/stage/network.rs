@@ -66,7 +66,7 @@ impl Choice {
 /// Returns the rows of buttons, which come below the part where the user chooses servers to split off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn rows(page: &RunPage) -> Vec<Row> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let setting = |label: String, setting: Setting| Choice {
         is_current: Some(
             link_values(&cluster.settings.link).contains(&setting)
@@ -114,7 +114,7 @@ pub fn rows(page: &RunPage) -> Vec<Row> {
 
 /// Returns the choice between our own timeouts and options, and etcd's.
 fn timing(page: &RunPage) -> Row {
-    let present = settings::all(&page.run.frame.cluster.settings);
+    let present = settings::all(&page.run.timeline.frame().cluster.settings);
     let choice = |label: Phrase, wanted: &[Setting]| Choice {
         is_current: Some(wanted.iter().all(|it| present.contains(it))),
         ..Choice::of_statements(page, label.to_string(), &[Statement::Set(wanted.to_vec())])
@@ -143,7 +143,7 @@ pub fn edit_logs(page: &Page) -> Choice {
 
 /// Returns the servers that can be split off. The list is empty if splitting is forbidden.
 pub fn separable_servers(page: &RunPage) -> Vec<ServerId> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let servers: Vec<ServerId> =
         cluster.machines.keys().copied().filter(|id| !is_gone(cluster, *id)).collect();
     if page.policy().allows_all(&[Statement::Partition(vec![servers.clone()])]) {

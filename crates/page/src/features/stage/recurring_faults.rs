@@ -19,11 +19,11 @@ pub(crate) fn start(run: &Run, fault: Statement) -> Action {
 
 /// Returns the statements that start the page's own load; none if clients are sending one already.
 pub(crate) fn start_load(run: &Run) -> Vec<Statement> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let mut statements =
         Vec::from_iter((!cluster.settings.timers).then(|| Statement::Set(vec![Setting::Timers(true)])));
     if cluster.loads.is_empty() {
-        let named = run.stage.named_clients.updated(&run.player);
+        let named = run.stage.named_clients.updated(run.timeline.player());
         // c1 stays free for lines that run as they are written.
         let clients = named.list_idle(cluster).filter(|id| *id != ClientId(1)).take(LOAD_CLIENTS);
         statements
@@ -34,7 +34,7 @@ pub(crate) fn start_load(run: &Run) -> Vec<Statement> {
 
 /// Returns the statement that lets the leader's link to the next server flap; `None` if there is no such link.
 pub(crate) fn flap_leaders_link(run: &Run) -> Option<(Ends, Statement)> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let mut running = cluster.machines.iter().filter(|(_, it)| it.is_running()).map(|(id, _)| *id);
     let one = cluster.leader().or_else(|| running.next())?;
     let other = running.find(|id| *id != one)?;

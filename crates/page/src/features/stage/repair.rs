@@ -20,8 +20,8 @@ const MAX_EVENTS_SINCE_JUMP: usize = 150;
 /// Returns the first of the recent events in which nextIndex went back by several entries. Ignores servers that were
 /// added during the run, because filling their empty logs is not a repair.
 fn first_jump(run: &Run) -> Option<EventId> {
-    let events = run.player.events();
-    let is_joining = |id: ServerId| id.0 > run.player.recording().setup.servers;
+    let events = run.timeline.player().events();
+    let is_joining = |id: ServerId| id.0 > run.timeline.player().recording().setup.servers;
     let jumps = |event: &&Event| {
         event.notes().any(|(_, note)| matches!(note, Note::BackedUp { follower, from, to } if from.0 > to.0 + 1 && !is_joining(*follower)))
     };
@@ -34,8 +34,8 @@ fn first_jump(run: &Run) -> Option<EventId> {
 pub fn is_offered(page: &RunPage) -> bool {
     (page.has_paper_words() || notes::are_told(page))
         && page.policy().offers_setup()
-        && !page.run.player.recording().is_real()
-        && page.run.frame.cluster.settings.server.back_up == BackUp::Term
+        && !page.run.timeline.player().recording().is_real()
+        && page.run.timeline.frame().cluster.settings.server.back_up == BackUp::Term
         && page.policy().allows(&Action::Open(OpenAction::RepairByEntry))
         && first_jump(page.run).is_some()
 }
@@ -45,8 +45,7 @@ pub fn is_offered(page: &RunPage) -> bool {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn replay_by_entry(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Some(jump) = first_jump(run) else { return };
-    run.player.seek_event(EventId(jump.0 - 1));
-    run.sync();
+    run.timeline.move_to_event(EventId(jump.0 - 1));
     commands::press(run, role, cx, [Statement::Set(vec![Setting::BackUp(BackUp::Entry)])]);
-    run.playback.play();
+    run.timeline.playback_mut().play();
 }

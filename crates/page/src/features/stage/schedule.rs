@@ -16,7 +16,7 @@ pub fn rows(page: &RunPage) -> Vec<Row> {
 }
 
 fn random_faults(page: &RunPage) -> Row {
-    let present = page.run.frame.cluster.schedule().and_then(Schedule::random_faults);
+    let present = page.run.timeline.frame().cluster.schedule().and_then(Schedule::random_faults);
     let mut choices = vec![off(page, &[Statement::RandomFaults(None)], present.is_none())];
     for (kinds, label) in [
         (FaultKinds::Both, phrase!("schedule.both")),
@@ -30,7 +30,7 @@ fn random_faults(page: &RunPage) -> Row {
 }
 
 fn rolling_restart(page: &RunPage) -> Row {
-    let present = page.run.frame.cluster.schedule().and_then(Schedule::rolling_restart);
+    let present = page.run.timeline.frame().cluster.schedule().and_then(Schedule::rolling_restart);
     let mut choices = vec![off(page, &[Statement::RollingRestart(None)], present.is_none())];
     for (hands_over, label) in [(false, phrase!("schedule.plain")), (true, phrase!("schedule.handover"))] {
         let fault =
@@ -44,14 +44,15 @@ fn rolling_restart(page: &RunPage) -> Row {
     let compare = Action::Compare(CompareAction::With(restart.to_string()));
     let mut choice = Choice::of_message(page, phrase!("schedule.compare").to_string(), compare);
     let is_allowed =
-        page.policy().allows(&start(page.run, restart)) && !page.run.player.recording().is_real();
+        page.policy().allows(&start(page.run, restart)) && !page.run.timeline.player().recording().is_real();
     choice.msg.take_if(|_| !is_allowed);
     choices.push(choice);
     Row::new(phrase!("schedule.rolling"), choices)
 }
 
 fn flapping(page: &RunPage) -> Row {
-    let links = page.run.frame.cluster.schedule().map(Schedule::list_flapping_links).unwrap_or_default();
+    let links =
+        page.run.timeline.frame().cluster.schedule().map(Schedule::list_flapping_links).unwrap_or_default();
     let mut choices = vec![off(page, &[Statement::FlapOff(None)], links.is_empty())];
     for ends in &links {
         choices.push(Choice { label: name_link(*ends), msg: None, is_current: Some(true) });
@@ -63,7 +64,7 @@ fn flapping(page: &RunPage) -> Row {
 }
 
 fn load(page: &RunPage) -> Row {
-    let loads = &page.run.frame.cluster.loads;
+    let loads = &page.run.timeline.frame().cluster.loads;
     let stops = Vec::from_iter(loads.keys().map(|client| Statement::Load { client: *client, load: None }));
     let on = Choice::of_statements(page, phrase!("schedule.on").to_string(), &start_load(page.run));
     let choices =
@@ -84,7 +85,7 @@ fn off(page: &RunPage, stops: &[Statement], is_current: bool) -> Choice {
 
 /// Describes each fault that is on, with the statement that switches it off.
 pub(super) fn list_active(page: &RunPage) -> Vec<(Phrase, Vec<Statement>)> {
-    let cluster = &page.run.frame.cluster;
+    let cluster = &page.run.timeline.frame().cluster;
     let Some(schedule) = cluster.schedule() else { return Vec::new() };
     let mut faults = Vec::new();
     if schedule.random_faults().is_some() {

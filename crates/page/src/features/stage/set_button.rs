@@ -29,7 +29,7 @@ impl NextSetCommand {
 
     /// Returns the next request at the playhead.
     pub fn of(page: &RunPage) -> NextSetCommand {
-        let clients = &page.run.frame.cluster.clients;
+        let clients = &page.run.timeline.frame().cluster.clients;
         let client = match page.run.selection {
             Some(Selection::Client(id)) => id,
             _ => NextSetCommand::FIRST.client,

@@ -37,23 +37,6 @@ pub struct Stage {
     pub log_editor: Option<Rc<LogEditor>>,
 }
 
-/// A skip that takes several frames.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Skip {
-    pub target: SkipTarget,
-    pub began_at: Time,
-    /// Where the latest frame has left the playhead. If anything else moves it, the skip ends.
-    pub reached: Time,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SkipTarget {
-    /// The answers to the visitor's requests.
-    Answers,
-    /// A key's deadline, which is at this time.
-    Deadline(Time),
-}
-
 impl Stage {
     /// Returns whether the stage has nothing left to run.
     pub(crate) fn is_idle(&self) -> bool {

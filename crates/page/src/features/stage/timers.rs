@@ -29,18 +29,21 @@ pub(crate) fn start_if_needed(run: &mut Run, role: &mut Role, cx: &mut Context) 
         return cx.page(run, role).comparison_shown().is_some_and(|both| both.refusal.is_empty());
     }
     // After Undo, a step is as its lesson left it, and starting the timers would begin another "what if".
-    if find_way_back(&cx.page(run, role)).is_none() || run.branches.is_step_again || !is_stuck(&run.player) {
+    if find_way_back(&cx.page(run, role)).is_none()
+        || run.branches.is_step_again
+        || !is_stuck(run.timeline.player())
+    {
         return false;
     }
     commands::press(run, role, cx, [start]);
     // A lock may have refused the statement, and must not trap the clicker.
-    let has_started = run.player.checked().cluster.settings.timers;
+    let has_started = run.timeline.player().checked().cluster.settings.timers;
     if has_started {
-        run.segment = None;
+        *run.timeline.segment_mut() = None;
         // A pause that counts as chosen would show its own hint in place of the remark.
-        run.playback.forget_choice();
-        run.playback.pause(Pause::Waiting);
-        run.caption.remark(run.now, phrase!("stops.timers_started").to_string());
+        run.timeline.playback_mut().forget_choice();
+        run.timeline.playback_mut().pause(Pause::Waiting);
+        run.timeline.remark(phrase!("stops.timers_started").to_string());
     }
     has_started
 }

@@ -57,11 +57,13 @@ fn loses_write(player: &Player) -> bool {
 /// other captions. Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn on_arrival(run: &mut Run, screen: &mut Screen, note_number: usize) {
-    let Some((position, server)) = mistake_caption::find(&run.player) else { return };
-    let rule = run.player.recording().ever_broken().broken().next();
+    let Some((position, server)) = mistake_caption::find(run.timeline.player()) else { return };
+    let rule = run.timeline.player().recording().ever_broken().broken().next();
     let is_mistake = position + 1 == note_number;
     let forgets = matches!(rule, Some(Rule::PersistTerm | Rule::PersistVote | Rule::PersistEntries));
-    if is_mistake || forgets && position < note_number && has_restarted_or_voted(&run.player, server) {
+    if is_mistake
+        || forgets && position < note_number && has_restarted_or_voted(run.timeline.player(), server)
+    {
         inside::open_at_last_input(run, screen, server);
         run.inside.mistake = rule.filter(|_| is_mistake);
         if rule == Some(Rule::PersistTerm) && !is_mistake {

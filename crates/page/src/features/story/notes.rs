@@ -40,18 +40,18 @@ fn captions<'a>(player: &'a Player, guide: &Guide) -> impl DoubleEndedIterator<I
 }
 
 pub fn exist(run: &Run) -> bool {
-    in_run(&run.player).next().is_some()
+    in_run(run.timeline.player()).next().is_some()
 }
 
 /// Finds the run's ending again if the run has changed. Our own stories, embeds, runs that show a broken rule, and demos
 /// whose ending was deleted, end at their last caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
-    let revision = Some(run.player.edition());
+    let revision = Some(run.timeline.player().edition());
     if std::mem::replace(&mut run.guide.ending_revision, revision) == revision {
         return;
     }
-    let recording = run.player.recording();
+    let recording = run.timeline.player().recording();
     let ends_with_note =
         recording.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
     let is_complete = cx.page(run, role).is_prepared()
@@ -60,11 +60,12 @@ pub(crate) fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
         || recording.is_real()
         || run.demo.no_ending_after == hash_last_line(recording)
         // Replaying such a run would block the page.
-        || run.player.timeline().until() < run.latest
+        || run.timeline.player().timeline().until() < run.timeline.latest()
         || ends_with_note && recording.ever_broken().are_modified();
-    let last_note = in_run(&run.player).next_back().filter(|_| !is_complete).map(|(position, _)| position);
+    let last_note =
+        in_run(run.timeline.player()).next_back().filter(|_| !is_complete).map(|(position, _)| position);
     run.guide.ending = last_note.and_then(|last_note| {
-        let ending = stops::last(&run.player).unwrap_or((run.latest, 0));
+        let ending = stops::last(run.timeline.player()).unwrap_or((run.timeline.latest(), 0));
         (ending > last_note).then_some(ending)
     });
 }
@@ -72,12 +73,12 @@ pub(crate) fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
 /// Returns the playhead's position among the run's captions.
 pub fn slide(run: &Run) -> Slide {
     let passed = || {
-        captions(&run.player, &run.guide)
-            .filter(|(position, _)| *position <= run.player.time_and_event_count())
+        captions(run.timeline.player(), &run.guide)
+            .filter(|(position, _)| *position <= run.timeline.player().time_and_event_count())
     };
     Slide {
-        number: count_passed(&run.player, &run.guide),
-        count: captions(&run.player, &run.guide).count(),
+        number: count_passed(run.timeline.player(), &run.guide),
+        count: captions(run.timeline.player(), &run.guide).count(),
         text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
     }
 }
@@ -89,8 +90,8 @@ pub(crate) fn count_passed(player: &Player, guide: &Guide) -> usize {
 
 /// Returns the position of the next or previous caption.
 pub fn find(run: &Run, direction: Direction) -> Option<Position> {
-    let here = run.player.time_and_event_count();
-    let mut positions = captions(&run.player, &run.guide).map(|(position, _)| position);
+    let here = run.timeline.player().time_and_event_count();
+    let mut positions = captions(run.timeline.player(), &run.guide).map(|(position, _)| position);
     match direction {
         Direction::Onward => positions.find(|position| *position > here),
         Direction::Back => positions.rfind(|position| *position < here),
@@ -111,8 +112,8 @@ pub(crate) fn moment_of_number(player: &Player, guide: &Guide, number: usize) ->
 
 /// Goes to the caption of this number, counted from 1, or to the beginning for 0.
 pub(crate) fn go_to_number(run: &mut Run, number: usize) {
-    run.go_to_event(moment_of_number(&run.player, &run.guide, number));
-    run.guide.shows_events = false;
+    run.timeline.go_to_event(moment_of_number(run.timeline.player(), &run.guide, number));
+    run.timeline.set_shows_event(false);
 }
 
 /// Shows the first caption of a run that has just been opened, if the run has captions.
@@ -144,7 +145,7 @@ fn is_story(page: &RunPage) -> bool {
         Role::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => true,
         Role::Story(Story::Demo) => exist(page.run) || find_story(page.run).is_some(),
         Role::FreePlay => {
-            page.surface.is_presenting && !page.run.player.recording().is_real() && exist(page.run)
+            page.surface.is_presenting && !page.run.timeline.player().recording().is_real() && exist(page.run)
         }
         Role::Lesson(_) | Role::Live => false,
     }
@@ -185,7 +186,7 @@ pub(crate) fn find_story(run: &Run) -> Option<(u32, Time)> {
         recording.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()
     }
     let mut branch = run.branches.get(run.branches.open)?;
-    let mut own = notes(run.player.recording());
+    let mut own = notes(run.timeline.player().recording());
     let mut story = None;
     for _ in run.branches.all.iter() {
         let Some((id, at)) = branch.left else { break };
@@ -203,5 +204,5 @@ pub(crate) fn find_story(run: &Run) -> Option<(u32, Time)> {
 
 /// Returns the text of each caption, in the page's language.
 pub fn texts(run: &Run) -> Vec<String> {
-    captions(&run.player, &run.guide).map(|(_, text)| scenario_text(text).into()).collect()
+    captions(run.timeline.player(), &run.guide).map(|(_, text)| scenario_text(text).into()).collect()
 }

@@ -9,14 +9,14 @@ use crate::timeline::stop_search::PressKind;
 /// Repeats the press, which searches for one more frame. Playing, seeking or changing the run cancels the press.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn repeat(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    let Some(Job::FindStop(press)) = &run.job else { return };
-    if run.playback.playing || !press.search.is_for(&run.player) {
-        run.job = None;
+    let Some(Job::FindStop(press)) = run.timeline.job() else { return };
+    if run.timeline.playback().playing || !press.search.is_for(run.timeline.player()) {
+        run.timeline.set_job(None);
         return;
     }
     let direction = press.search.direction;
     match press.kind {
         PressKind::Story => super::go(run, role, cx, direction),
-        PressKind::TurningPoint => run.go_to_turning_point(direction),
+        PressKind::TurningPoint => run.timeline.go_to_turning_point(direction),
     }
 }

@@ -13,7 +13,7 @@ impl Page<'_> {
             owner: find_owner(self),
             locks: self.visitor.locks,
             limits: task.cloned().map(TaskLimits),
-            origin: match self.run().map(|run| &run.player) {
+            origin: match self.run().map(|run| run.timeline.player()) {
                 Some(player) if player.checked().cluster.is_replay() => RunOrigin::RealServers,
                 Some(player) if player.recording().is_real() => RunOrigin::BranchOfRealServers,
                 Some(_) | None => RunOrigin::Simulator,
@@ -34,7 +34,7 @@ fn find_owner(page: &Page) -> Owner {
     let has_lines_left = run.script.as_ref().is_some_and(|script| script.next().is_some());
     match role {
         Role::Lesson(_) => Owner::Task,
-        Role::Live if run.is_live() => Owner::RealServers {
+        Role::Live if run.timeline.is_live() => Owner::RealServers {
             has_orders: page.services.live.as_ref().is_some_and(|live| !live.answer.is_empty()),
         },
         Role::FreePlay | Role::Story(Story::Demo) if has_lines_left => Owner::Script,

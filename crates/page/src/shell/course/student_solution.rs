@@ -21,7 +21,7 @@ pub fn open(model: &mut Model, results: &Results, position: usize) {
     let student = name_or_number(results.roster.get_name(position), position);
     let Ok(player) = Player::open(record_with_captions(confirmed, &code)) else { return };
     let mut run = Box::new(Run::new(player));
-    run.restore(BEGINNING, code.end.0);
+    run.timeline.restore(BEGINNING, code.end.0);
     run.name = model.visitor.saved_runs.unique_name(&format!("{student} · {}", confirmed.challenge.title));
     model.open(Activity::Run(run, Role::Story(Story::Solution)));
 }

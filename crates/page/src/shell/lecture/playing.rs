@@ -226,7 +226,8 @@ fn move_to_shown(model: &mut Model) {
         None => model.surface.is_presenting && shown.run_name().is_some(),
     };
     if has_moved && shown.find_in(&model.page().lecture_list()).is_some() {
-        let recorded_until = shown.run_name().and(model.place.activity.run()).map(|run| run.latest);
+        let recorded_until =
+            shown.run_name().and(model.place.activity.run()).map(|run| run.timeline.latest());
         model.place.lecture.cursor =
             Some(Cursor { recorded_until, ..Cursor::new(model.place.lecture.plan(), shown) });
     }
@@ -256,7 +257,7 @@ fn enter(model: &mut Model, direction: Direction) {
     let page = model.page();
     match page.activity {
         ActivityRef::Run(run, Role::FreePlay | Role::Story(_)) => {
-            let latest = run.latest;
+            let latest = run.timeline.latest();
             model.place.lecture.cursor.iter_mut().for_each(|cursor| cursor.recorded_until = Some(latest));
             model.with_run(|run, role, cx| enter_run(run, role, cx, direction));
         }
@@ -292,7 +293,7 @@ fn enter(model: &mut Model, direction: Direction) {
 fn enter_run(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction) {
     match (direction, notes::slide(run).count) {
         (Direction::Onward, 0) => notes::go_to_number(run, 0),
-        (Direction::Back, 0) => run.go_to_latest(),
+        (Direction::Back, 0) => run.timeline.go_to_latest(),
         (Direction::Onward, _) => story::go_to_stop(run, role, cx, notes::first_stop(&cx.page(run, role))),
         (Direction::Back, count) => story::go_to_stop(run, role, cx, count),
     }

@@ -5,7 +5,7 @@ use std::mem::take;
 use crate::features::branches;
 use crate::features::branches::state::{BranchAction, UndoStep};
 use crate::features::real_servers::highlight;
-use crate::features::real_servers::state::{Connection, Loading, Tracking};
+use crate::features::real_servers::state::{Connection, Loading};
 use crate::features::real_servers::tracking::{is_of_this_cluster, shows_real_run};
 use crate::features::runs::autosave;
 use crate::model::action::Action;
@@ -15,7 +15,7 @@ use crate::model::notice::Notice;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::{Micros, Time};
-use crate::recording::{Feed, Player};
+use crate::recording::{CommandLine, Feed, Moment, Player};
 use crate::shell::live::{report_difference, warn};
 use crate::shell::model::Model;
 use crate::shell::saving;
@@ -56,12 +56,12 @@ pub fn start(model: &mut Model) {
         live.load();
     }
     if let Some(run) = model.place.activity.run_mut() {
+        run.timeline.set_job(None);
         if is_continued {
-            run.player.seek(run.latest);
+            run.timeline.move_to(Moment::end_of(run.timeline.latest()));
         }
-        (run.job, run.script, run.explanation, run.selection) = Default::default();
+        (run.script, run.explanation, run.selection) = (None, None, None);
         track(run);
-        run.sync();
     }
 }
 
@@ -81,16 +81,16 @@ fn open_real_branch(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
 
 /// Lets the playhead keep up with the servers from where it is.
 fn track(run: &mut Run) {
-    run.playback.choose_speed(REAL_TIME);
-    run.playback.play();
+    run.timeline.playback_mut().choose_speed(REAL_TIME);
+    run.timeline.playback_mut().play();
     run.guide.idle_time = None;
-    run.tracking = Tracking::At(run.player.now());
+    run.timeline.track_real_time(true);
 }
 
 /// Lets `wall` microseconds pass in the present or the past of real servers.
 #[inline(never)]
 pub fn tick(model: &mut Model, wall: f64) {
-    if model.activity().run().is_none_or(Run::tracks_real_time) {
+    if model.activity().run().is_none_or(|run| run.timeline.tracks_real_time()) {
         advance(model, wall)
     } else {
         play_past(model, wall)
@@ -105,10 +105,10 @@ fn advance(model: &mut Model, wall: f64) {
     live.outbox.waited += wall.min(MAX_FRAME);
     let Some(feed) = &live.feed else { return };
     let (received, backlog) = (feed.received_until(), feed.unread_bytes());
-    if let Some(Loading { mut player, until }) = live.loading.take() {
-        match live.play(&mut player, until, model.services.stopwatch, MAX_MILLIS_WHILE_LOADING) {
-            true => show_loaded(model, player),
-            false => live.loading = Some(Loading { player, until }),
+    if let Some(Loading { mut timeline, until }) = live.loading.take() {
+        match live.play(&mut timeline, until, model.services.stopwatch, MAX_MILLIS_WHILE_LOADING) {
+            true => show_loaded(model, timeline.into_player()),
+            false => live.loading = Some(Loading { timeline, until }),
         }
         return;
     }
@@ -117,13 +117,13 @@ fn advance(model: &mut Model, wall: f64) {
         live.connection = Connection::Reopening;
         model.effects.push(live.connect(0));
     }
-    let goal = (run.player.now() + Micros(wall as u64)).max(Time(received.0.saturating_sub(MAX_SLACK.0)));
-    let seen = run.player.timeline().last();
-    live.play(&mut run.player, goal.min(received), model.services.stopwatch, MAX_MILLIS_PER_FRAME);
-    run.tracking = Tracking::At(run.player.now());
-    live.highlight = highlight::update(&run.player, seen, live.highlight.take());
-    run.caption.age(wall);
-    run.sync();
+    let goal =
+        (run.timeline.player().now() + Micros(wall as u64)).max(Time(received.0.saturating_sub(MAX_SLACK.0)));
+    let seen = run.timeline.player().timeline().last();
+    run.timeline.age_caption(wall);
+    live.play(&mut run.timeline, goal.min(received), model.services.stopwatch, MAX_MILLIS_PER_FRAME);
+    run.timeline.track_real_time(true);
+    live.highlight = highlight::update(run.timeline.player(), seen, live.highlight.take());
 }
 
 /// Replaces the model's player, disturbing the viewer as little as possible.
@@ -139,7 +139,7 @@ fn show_loaded(model: &mut Model, player: Player) {
     if has_set_aside {
         live.answer.clear();
     }
-    live.highlight = highlight::update(&run.player, Default::default(), None);
+    live.highlight = highlight::update(run.timeline.player(), Default::default(), None);
     if let Some(why) = live.early_difference.take() {
         report_difference(model, &why);
     }
@@ -150,19 +150,17 @@ fn show_loaded(model: &mut Model, player: Player) {
 fn play_past(model: &mut Model, wall: f64) {
     let is_real = model.page().with_run().is_some_and(|page| shows_real_run(&page));
     let Some(run) = model.place.activity.run_mut() else { return };
-    if run.player.next_at().is_none() && run.now >= run.latest {
+    if run.timeline.player().next_at().is_none() && run.timeline.now() >= run.timeline.latest() {
         if is_real {
             return start(model);
         }
         // `real off` is never refused in a replay.
-        let _ = run.player.act(RealEvent::Off.into());
+        let _ = run.timeline.act(RealEvent::Off.into(), CommandLine::default());
     }
-    run.playback.advance(&mut run.player, wall);
-    run.caption.age(wall);
-    let playhead = run;
-    playhead.sync();
+    run.timeline.age_caption(wall);
+    run.timeline.play(wall);
     if let Some(live) = &mut model.services.live {
-        highlight::stop_at_end(playhead, live);
+        highlight::stop_at_end(run, live);
     }
 }
 
@@ -172,29 +170,23 @@ pub fn sync(model: &mut Model) {
     let end = model.page().with_run().and_then(|page| own_feed(&page).map(Feed::read_until));
     let Some(live) = &mut model.services.live else { return };
     let Some(run) = model.place.activity.run_mut() else { return live.highlight = None };
-    if run.is_live() {
+    if run.timeline.is_live() {
         return;
     }
     // A highlight is about the latest recording of the real servers, and no other run.
     let setup = live.feed.as_ref().map(|feed| &feed.recording().setup);
-    live.highlight.take_if(|_| setup != Some(&run.player.recording().setup));
-    run.tracking = Tracking::Off;
+    live.highlight.take_if(|_| setup != Some(&run.timeline.player().recording().setup));
+    run.timeline.track_real_time(false);
     let Some(end) = end else { return };
-    let is_beyond = run.player.now() > end;
-    if is_beyond {
-        run.player.seek(end);
-    }
-    run.latest = run.latest.min(end);
-    live.supply(&mut run.player, run.now + READ_AHEAD, READ_AHEAD_LINES);
-    if is_beyond {
-        run.sync();
-    }
+    run.timeline.limit_to(end);
+    let goal = run.timeline.now() + READ_AHEAD;
+    live.supply(&mut run.timeline, goal, READ_AHEAD_LINES);
 }
 
 /// Returns the feed if it continues the open run.
 fn own_feed<'a>(page: &RunPage<'a>) -> Option<&'a Feed> {
     let live = page.services.live.as_ref().filter(|live| live.loading.is_none())?;
-    live.feed.as_ref().filter(|feed| feed.continues(page.run.player.recording()))
+    live.feed.as_ref().filter(|feed| feed.continues(page.run.timeline.player().recording()))
 }
 
 /// Returns whether the earlier recording of the real servers was set aside for Undo.
@@ -230,8 +222,7 @@ fn replace_by_loaded(run: &mut Run, role: &mut Role, cx: &mut Context, player: P
             Some(Notice::new(text.into(), phrase!("live.open").text(), Action::Branch(BranchAction::Undo)));
     }
     track(run);
-    run.playback.end_fast_forward();
-    run.caption.update(&run.frame, run.player.events(), false);
-    run.sync();
+    run.timeline.playback_mut().end_fast_forward();
+    run.timeline.settle_caption();
     has_set_aside
 }

@@ -44,7 +44,7 @@ pub fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, left: Option<(St
         }
         Err(why) => {
             let why = phrase!("open.unreadable", name = name, why = why).to_string();
-            run.caption.refuse(run.now, &why);
+            run.timeline.refuse(&why);
             run.print(LineContent::Refused(why.clone()));
             cx.screen.status = why;
         }
@@ -74,7 +74,7 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
         model.with_run(|run, _, cx| {
             cx.screen.status = phrase!("message.has_begun", run = show_name(&run.name)).to_string();
             if play {
-                run.playback.resume();
+                run.timeline.playback_mut().resume();
             }
         });
         schedule_save(model);

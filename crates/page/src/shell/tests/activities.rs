@@ -219,10 +219,10 @@ fn describe(model: &Model) -> String {
         format!(
             "{:?} at {:?}, waiting {:?}\nspeed 1/{}, playing {}",
             statements(model),
-            run.player.time_and_event_count(),
+            run.timeline.player().time_and_event_count(),
             run.stage.queue.print(),
-            run.playback.slowdown(),
-            run.playback.playing
+            run.timeline.playback().slowdown(),
+            run.timeline.playback().playing
         )
     });
     format!(
@@ -250,7 +250,7 @@ fn describe_fully(tab: &Tab) -> String {
         let model = &tab.model;
         let seen = model.page().with_run().map(|page| {
             let answers: Vec<_> = answers::latest(&page).into_iter().map(|it| it.result).collect();
-            (&page.run.caption.told.text, answers, page.run.selection, &page.screen.field.input)
+            (&page.run.timeline.caption().told.text, answers, page.run.selection, &page.screen.field.input)
         });
         text += &format!("{}\n{seen:?}\n\n", describe(model));
     }

@@ -39,7 +39,7 @@ pub(super) fn diagnose(model: &Model) -> Diagnosis {
 fn list_repairs(model: &Model) -> Vec<Repair> {
     let diagnosis = ShortAnswer::of(&model.run_page(), &[]).diagnosis;
     diagnosis.map_or_else(Vec::new, |it| {
-        propose_repairs(&model.run_page(), &it).try_on(&model.run().frame.cluster)
+        propose_repairs(&model.run_page(), &it).try_on(&model.run().timeline.frame().cluster)
     })
 }
 
@@ -52,7 +52,7 @@ pub(super) fn list_buttons(model: &Model) -> Vec<String> {
 
 fn is_answered(model: &Model, client: u32) -> bool {
     matches!(
-        Reply::of(model.run().frame.cluster.clients[&ClientId(client)].latest().unwrap()),
+        Reply::of(model.run().timeline.frame().cluster.clients[&ClientId(client)].latest().unwrap()),
         Reply::Answered(..)
     )
 }
@@ -70,7 +70,7 @@ fn every_forecast_comes_true_for_pairs_of_faults() {
         "hold AppendEntries",
     ];
     let find_leader = |model: &Model| {
-        let cluster = &model.run().frame.cluster;
+        let cluster = &model.run().timeline.frame().cluster;
         facts::running_server(cluster, cluster.leader()?).map(|server| (server.id, server.current_term))
     };
     let mut counts = [0; 3];
@@ -169,7 +169,7 @@ fn health_settings_and_why_agree_on_timing() {
         ("clock S2 400%", false),
     ] {
         let mut model = after(3, lines);
-        let cluster = &model.run().frame.cluster;
+        let cluster = &model.run().timeline.frame().cluster;
         let warning = words::concerns(cluster).into_iter().find(|concern| concern.grave);
         assert_eq!(
             [Doubt::of(cluster).is_none(), warning.is_none(), list_buttons(&model).is_empty()],
@@ -181,7 +181,7 @@ fn health_settings_and_why_agree_on_timing() {
             let repair = list_buttons(&model).remove(0);
             run_lines(&mut model, &repair);
         }
-        assert_eq!(Doubt::of(&model.run().frame.cluster), None, "{lines}");
+        assert_eq!(Doubt::of(&model.run().timeline.frame().cluster), None, "{lines}");
     }
 }
 
@@ -199,12 +199,12 @@ fn a_challenge_gets_no_repair_that_it_forbids() {
 fn a_challenge_waits_while_its_settings_are_chosen() {
     let mut model = lesson::open(Link::challenge("keep-the-leader"));
     watch(&mut model, 30);
-    let start = model.run().now;
+    let start = model.run().timeline.now();
     update(&mut model, ToolAction::OpenSection(Section::AllSettings));
     update(&mut model, Command::Pressed(Statement::Set(vec![Setting::Checkquorum(true)])));
     watch(&mut model, 2);
-    assert!(model.run().frame.cluster.settings.server.checkquorum);
-    assert_eq!(model.run().now, start);
+    assert!(model.run().timeline.frame().cluster.settings.server.checkquorum);
+    assert_eq!(model.run().timeline.now(), start);
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn newest_answer(model: &Model) -> Answer {
 fn a_followers_menu_sends_it_a_write_and_the_answer_names_the_leader() {
     let mut model = after(3, "run 10ms");
     let find_write = |model: &Model, id| {
-        let menu = menu::of_part(&model.run().frame.cluster, Selection::Server(ServerId(id)))?;
+        let menu = menu::of_part(&model.run().timeline.frame().cluster, Selection::Server(ServerId(id)))?;
         menu.items.into_iter().find(|item| item.label == "Send it a write")
     };
     assert_eq!(find_write(&model, 1), None);

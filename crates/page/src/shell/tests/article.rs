@@ -29,7 +29,10 @@ fn request(model: &mut Model, lines: &str) -> String {
 #[test]
 fn a_script_plays_from_its_beginning_and_reports_its_leader_and_answers() {
     let mut model = script("cluster 3\n  at 1s SET x 1");
-    assert_eq!((model.run().now, model.run().frame.cluster.machines.len(), notice(&model)), (Time(0), 3, ""));
+    assert_eq!(
+        (model.run().timeline.now(), model.run().timeline.frame().cluster.machines.len(), notice(&model)),
+        (Time(0), 3, "")
+    );
     watch(&mut model, 15);
     let expected = [
         r#"{"detail":{"leader":"S1","term":1},"raftarium":"leader"}"#,
@@ -40,7 +43,7 @@ fn a_script_plays_from_its_beginning_and_reports_its_leader_and_answers() {
 
 #[test]
 fn a_script_is_slowed_down_by_its_length_unless_the_link_says_how() {
-    let slowdown = |fragment: &str| embedded(fragment).run().playback.slowdown();
+    let slowdown = |fragment: &str| embedded(fragment).run().timeline.playback().slowdown();
     let fragments =
         ["#script=cluster%205", "#script=run%20400ms", "#script=run%205s", "#script=run%205s&slowed=300"];
     assert_eq!(fragments.map(slowdown), [100, 30, 10, 300]);
@@ -55,7 +58,7 @@ fn a_faulty_script_names_its_line() {
     assert!(notice(&script("cluster 3 at")).ends_with("at. For example: `cluster 5`"));
     let failing = script("cluster 3\nrun 1s\nexpect S2 state=crashed");
     assert!(notice(&failing).starts_with("Line 3 of the script: "), "{}", notice(&failing));
-    assert_eq!(failing.run().frame.cluster.machines.len(), 3, "it plays all the same");
+    assert_eq!(failing.run().timeline.frame().cluster.machines.len(), 3, "it plays all the same");
 }
 
 #[test]
@@ -78,7 +81,7 @@ fn a_script_that_is_too_long_or_too_much_work_is_refused() {
 #[test]
 fn the_clicker_goes_on_to_the_article_when_no_note_is_left() {
     let mut model = script("run 1s\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s");
-    model.run_mut().playback.reduced_motion = true;
+    model.run_mut().timeline.playback_mut().reduced_motion = true;
     let mut passed_on = |msg: Action| {
         model.surface.article.outbox.clear();
         update(&mut model, msg);
@@ -110,7 +113,7 @@ fn an_article_runs_statements_and_hears_why_one_is_refused() {
         [(ArticleMsg::Pause, false), (ArticleMsg::Pause, false), (ArticleMsg::Play, true)]
     {
         update(&mut model, Input::Article(msg));
-        assert_eq!(model.run().playback.playing, is_playing);
+        assert_eq!(model.run().timeline.playback().playing, is_playing);
     }
 }
 

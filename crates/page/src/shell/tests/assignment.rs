@@ -28,7 +28,7 @@ fn locked_actions_are_announced_and_refused() {
         "{}",
         notice(&model)
     );
-    let before = model.run().player.recording().clone();
+    let before = model.run().timeline.player().recording().clone();
     for line in ["set latency=5..5ms", "break persist-vote", "kill S1"] {
         run_command_line(&mut model, line);
         assert!(
@@ -36,12 +36,16 @@ fn locked_actions_are_announced_and_refused() {
             "{line}"
         );
     }
-    assert_eq!(model.run().player.recording(), &before);
+    assert_eq!(model.run().timeline.player().recording(), &before);
     update(&mut model, OpenAction::New);
-    assert_eq!(model.run().player.recording(), &before);
+    assert_eq!(model.run().timeline.player().recording(), &before);
     assert!(notice(&model).contains("Locked"), "{}", notice(&model));
     run_command_line(&mut model, "SET x 1");
-    assert_eq!(model.run().player.recording().acts.len(), before.acts.len() + 1, "clients may be asked");
+    assert_eq!(
+        model.run().timeline.player().recording().acts.len(),
+        before.acts.len() + 1,
+        "clients may be asked"
+    );
 }
 
 #[test]
@@ -49,10 +53,10 @@ fn locked_console_ignores_input_but_buttons_work() {
     let mut model = model_with_locks("console");
     update(&mut model, Edit::Type("kill S1".into()));
     update(&mut model, Command::Submit);
-    assert!(model.run().player.recording().acts.is_empty());
+    assert!(model.run().timeline.player().recording().acts.is_empty());
     update(&mut model, RingAction::SelectNth(0));
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    assert_eq!(model.run().player.recording().acts.len(), 1);
+    assert_eq!(model.run().timeline.player().recording().acts.len(), 1);
 }
 
 #[test]
@@ -60,5 +64,5 @@ fn without_locks_nothing_is_refused() {
     let mut model = model_with_locks("");
     assert_eq!(notice(&model), "");
     run_command_line(&mut model, "set latency=5..5ms");
-    assert_eq!(model.run().player.recording().acts.len(), 1);
+    assert_eq!(model.run().timeline.player().recording().acts.len(), 1);
 }

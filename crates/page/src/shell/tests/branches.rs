@@ -23,7 +23,7 @@ fn fork(model: &mut Model, fork: BranchAction) {
 /// Builds a run with two branches: in one the leader crashes, in the other it is isolated a little earlier.
 pub(super) fn model_with_two_branches() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
-    let before = model.run().now;
+    let before = model.run().timeline.now();
     run_command_line(&mut model, "run 100ms");
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     run_command_line(&mut model, "run 900ms");
@@ -39,7 +39,7 @@ fn names(model: &Model) -> Vec<(usize, String)> {
 }
 
 fn is_down(model: &Model, id: ServerId) -> bool {
-    model.run().frame.cluster.machines[&id].host.is_none()
+    model.run().timeline.frame().cluster.machines[&id].host.is_none()
 }
 
 #[test]
@@ -70,14 +70,14 @@ fn the_old_future_stays_and_can_be_opened() {
     assert!(shows_partition(&model));
     update(&mut model, SeekAction::Latest);
     assert!(!is_down(&model, leader));
-    assert_eq!(model.run().player.recording().acts.len(), 1);
+    assert_eq!(model.run().timeline.player().recording().acts.len(), 1);
 }
 
 #[test]
 fn changing_the_past_shows_a_notice_and_can_be_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    let crashed_at = model.run().now;
+    let crashed_at = model.run().timeline.now();
     update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
     update(&mut model, Command::Shortcut(UserAction::Isolate));
     let notice = model.place.screen.notice.clone().unwrap();
@@ -93,13 +93,15 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
     assert!(is_down(&model, leader));
     fork(&mut model, BranchAction::Undo);
     update(&mut model, SeekAction::Latest);
-    assert!(!is_down(&model, leader) && model.run().player.recording().acts.is_empty());
+    assert!(!is_down(&model, leader) && model.run().timeline.player().recording().acts.is_empty());
     fork(&mut model, BranchAction::Undo);
     assert_eq!(console_lines(&model).last().map(String::as_str), Some("There is nothing to undo."));
     fork(&mut model, BranchAction::Redo);
     fork(&mut model, BranchAction::Redo);
     assert_eq!(names(&model).len(), 2);
-    assert!(model.run().player.recording().acts[0].statement.to_string().starts_with("partition "));
+    assert!(
+        model.run().timeline.player().recording().acts[0].statement.to_string().starts_with("partition ")
+    );
 }
 
 #[test]
@@ -134,19 +136,23 @@ fn branch_names_are_unique() {
 fn redo_returns_to_the_time_of_the_action() {
     let (mut model, _) = with_a_leader();
     run_command_line(&mut model, "run 500ms");
-    let end = model.run().now;
+    let end = model.run().timeline.now();
     update(&mut model, SeekAction::ToTime(Time(end.0 - 100_000)));
     for action in ["note \"here\"", "kill S2"] {
         run_command_line(&mut model, action);
-        let (here, event) = (model.run().now, model.run().player.events().last().map(|event| event.id));
+        let (here, event) =
+            (model.run().timeline.now(), model.run().timeline.player().events().last().map(|event| event.id));
         run_command_line(&mut model, "run 50ms");
         for _ in 0..2 {
             fork(&mut model, BranchAction::Undo);
-            assert_eq!(model.run().now, here, "{action}");
+            assert_eq!(model.run().timeline.now(), here, "{action}");
             update(&mut model, SeekAction::Latest);
             fork(&mut model, BranchAction::Redo);
             assert_eq!(
-                (model.run().now, model.run().player.events().last().map(|event| event.id)),
+                (
+                    model.run().timeline.now(),
+                    model.run().timeline.player().events().last().map(|event| event.id)
+                ),
                 (here, event),
                 "{action}"
             );
@@ -168,7 +174,7 @@ fn tree(model: &Model) -> Vec<(usize, &str)> {
 #[test]
 fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
     let (mut model, _) = with_a_leader();
-    let before = model.run().now;
+    let before = model.run().timeline.now();
     run_command_line(&mut model, "run 1s");
     let after = |millis: u64| Time(before.0 + 1_000 * millis);
     pause_at(&mut model, after(300), 1);
@@ -197,21 +203,21 @@ fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
 fn replacing_the_run_can_be_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    let (name, now) = (model.run().name.clone(), model.run().now);
+    let (name, now) = (model.run().name.clone(), model.run().timeline.now());
     update(&mut model, OpenAction::New);
     let other = model.run().name.clone();
-    assert!(other != name && model.run().player.recording().acts.is_empty());
+    assert!(other != name && model.run().timeline.player().recording().acts.is_empty());
     run_command_line(&mut model, "cluster 3");
-    assert_eq!(model.run().frame.cluster.machines.len(), 3);
+    assert_eq!(model.run().timeline.frame().cluster.machines.len(), 3);
     fork(&mut model, BranchAction::Undo);
-    assert_eq!((model.run().frame.cluster.machines.len(), &model.run().name), (5, &other));
+    assert_eq!((model.run().timeline.frame().cluster.machines.len(), &model.run().name), (5, &other));
     fork(&mut model, BranchAction::Undo);
-    assert_eq!((&model.run().name, model.run().now), (&name, now));
+    assert_eq!((&model.run().name, model.run().timeline.now()), (&name, now));
     assert!(is_down(&model, leader));
     fork(&mut model, BranchAction::Undo);
     assert!(!is_down(&model, leader));
     (0..3).for_each(|_| fork(&mut model, BranchAction::Redo));
-    assert_eq!((model.run().frame.cluster.machines.len(), &model.run().name), (3, &other));
+    assert_eq!((model.run().timeline.frame().cluster.machines.len(), &model.run().name), (3, &other));
     update(&mut model, RunsAction::Name("Mine".into()));
     fork(&mut model, BranchAction::Undo);
     assert_eq!(model.run().name, "Mine", "a name stays when what was done before is undone");
@@ -222,7 +228,7 @@ fn branches_are_kept_with_the_run() {
     let (mut model, leader) = model_with_two_branches();
     let text = saved_run::write(model.run());
     let read = saved_run::read(&text).unwrap();
-    assert_eq!((&read.open.recording, read.open_id()), (model.run().player.recording(), 1));
+    assert_eq!((&read.open.recording, read.open_id()), (model.run().timeline.player().recording(), 1));
     let remembered =
         StartupInput { left_open: Some(("Mine".into(), text.clone())), ..StartupInput::default() };
     let mut again = page_fixture::in_new_tab(remembered);
@@ -269,7 +275,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     run_command_line(&mut model, "c1: SET x 1");
     run_command_line(&mut model, "c2: SET y 2");
     update(&mut model, SeekAction::Step(Direction::Back));
-    assert!(model.run().moment().after.is_some());
+    assert!(model.run().timeline.moment().after.is_some());
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     update(&mut model, ShareAction::Show);
     update(&mut model, ShareAction::Switch(LinkOption::Bare));
@@ -278,18 +284,24 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     let remembered = StartupInput { fragment, ..StartupInput::default() };
     let mut other = page_fixture::in_new_tab(remembered);
     update(&mut other, PageAction::Dismiss);
-    assert_eq!((other.run().now, other.run().latest), (model.run().now, model.run().latest));
-    assert_eq!(format!("{:?}", other.run().frame.cluster), format!("{:?}", model.run().frame.cluster));
     assert_eq!(
-        other.run().frame.event.as_ref().map(|event| event.id),
-        model.run().frame.event.as_ref().map(|event| event.id)
+        (other.run().timeline.now(), other.run().timeline.latest()),
+        (model.run().timeline.now(), model.run().timeline.latest())
     );
-    assert_eq!((other.run().selection, other.run().playback.stop), (model.run().selection, 4));
-    assert_eq!(other.run().caption.told, model.run().caption.told);
-    assert!(other.place.screen.folded && !other.run().playback.playing);
+    assert_eq!(
+        format!("{:?}", other.run().timeline.frame().cluster),
+        format!("{:?}", model.run().timeline.frame().cluster)
+    );
+    assert_eq!(
+        other.run().timeline.frame().event.as_ref().map(|event| event.id),
+        model.run().timeline.frame().event.as_ref().map(|event| event.id)
+    );
+    assert_eq!((other.run().selection, other.run().timeline.playback().stop), (model.run().selection, 4));
+    assert_eq!(other.run().timeline.caption().told, model.run().timeline.caption().told);
+    assert!(other.place.screen.folded && !other.run().timeline.playback().playing);
     update(&mut model, ShareAction::Switch(LinkOption::Here));
     let link = Link::decode(&model.place.screen.sharing.fragment).unwrap();
-    assert_eq!((link.run.open.now.at, link.options.without_console), (model.run().latest, true));
+    assert_eq!((link.run.open.now.at, link.options.without_console), (model.run().timeline.latest(), true));
 }
 
 #[test]
@@ -301,7 +313,10 @@ fn link_before_the_first_leader_keeps_its_speed() {
         fragment: model.place.screen.sharing.fragment.clone(),
         ..StartupInput::default()
     });
-    assert_eq!((other.run().now, other.run().pace()), (Time(0), model.run().pace()));
+    assert_eq!(
+        (other.run().timeline.now(), other.run().timeline.pace()),
+        (Time(0), model.run().timeline.pace())
+    );
 }
 
 #[test]
@@ -318,7 +333,7 @@ fn reloading_a_link_keeps_later_changes() {
         returns: true,
         ..StartupInput::default()
     });
-    assert_eq!(again.run().player.recording(), model.run().player.recording());
+    assert_eq!(again.run().timeline.player().recording(), model.run().timeline.player().recording());
     assert_eq!((again.run().name.as_str(), again.place.screen.folded), ("Shared run", true));
 }
 
@@ -344,13 +359,17 @@ fn very_long_run_opens_without_blocking() {
     let fragment =
         Link { run: SavedBranch::new(recording, end, Origin::current()).into(), ..Link::default() }.encode();
     let mut model = page_fixture::at_address(&fragment);
-    assert_eq!((model.run().latest, model.run().seek_goal()), (end, Some(end)));
-    let reached = model.run().player.now();
-    assert_eq!((model.run().now, model.run().pace()), (reached, Pace::Toward(end)), "one sees how far it is");
+    assert_eq!((model.run().timeline.latest(), model.run().timeline.seek_goal()), (end, Some(end)));
+    let reached = model.run().timeline.player().now();
+    assert_eq!(
+        (model.run().timeline.now(), model.run().timeline.pace()),
+        (reached, Pace::Toward(end)),
+        "one sees how far it is"
+    );
     update(&mut model, Msg::Frame(16_000.0));
-    assert!(model.run().player.now() > reached, "the way goes on from frame to frame");
+    assert!(model.run().timeline.player().now() > reached, "the way goes on from frame to frame");
     update(&mut model, SeekAction::Start);
-    assert_eq!((model.run().now, model.run().seek_goal()), (Time(0), None));
+    assert_eq!((model.run().timeline.now(), model.run().timeline.seek_goal()), (Time(0), None));
 }
 
 #[test]

@@ -11,7 +11,6 @@ use crate::model::action::{Action, OpenAction, SeekAction, ToolAction};
 use crate::model::layout::{Picture, Tool};
 use crate::model::panes::Pane;
 use crate::raft::Micros;
-use crate::recording::Player;
 
 const DEAD: [&str; 3] = ["kill S1", "kill S2", "kill S3"];
 
@@ -58,7 +57,7 @@ fn a_mark_leads_to_its_request_and_the_chart_keeps_the_future() {
     let before = summarize(&model);
     let slow = chart::list_notable(&chart::collect_record(&model.run_page()), before.range)[0];
     update(&mut model, ChartAction::Pick(slow));
-    assert_eq!((model.run().now, model.place.screen.tool()), (slow.time().to, Some(Tool::Why)));
+    assert_eq!((model.run().timeline.now(), model.place.screen.tool()), (slow.time().to, Some(Tool::Why)));
     let text = &model.run().explanation.as_ref().unwrap().request;
     assert!(text.contains("c7 entered SET") && text.contains("leader S1 crashed"), "{text}");
     assert_eq!(summarize(&model), before);
@@ -68,7 +67,7 @@ fn a_mark_leads_to_its_request_and_the_chart_keeps_the_future() {
 fn a_range_applies_to_the_chart_and_to_the_picture_of_the_history() {
     let mut model = five_servers();
     enter_all(&mut model, &["SET early 1", "run 1s"]);
-    let from = model.run().now;
+    let from = model.run().timeline.now();
     enter_all(&mut model, &["DEL middle", "run 1s", "SET late 1", "run 1s"]);
     update(&mut model, ToolAction::Toggle(Pane::History));
     update(&mut model, ToolAction::Toggle(Pane::Chart));
@@ -112,7 +111,7 @@ fn a_pressed_outage_is_explained_at_its_start() {
     update(&mut model, ToolAction::Toggle(Pane::Chart));
     let outage = summarize(&model).longest_outage.unwrap();
     update(&mut model, ChartAction::PickOutage(outage));
-    assert_eq!((model.run().now, model.place.screen.tool()), (outage.time.from, Some(Tool::Why)));
+    assert_eq!((model.run().timeline.now(), model.place.screen.tool()), (outage.time.from, Some(Tool::Why)));
     let explanation = model.run().explanation.as_ref().unwrap();
     assert!(explanation.request.ends_with("That began when S1 crashed."), "{}", explanation.request);
     assert!(explanation.why.sentence.starts_with("S1 crashes"), "{}", explanation.why.sentence);
@@ -122,7 +121,7 @@ fn a_pressed_outage_is_explained_at_its_start() {
 fn a_link_has_the_range_and_the_whole_run_wherever_its_playhead_is() {
     let mut model = five_servers();
     enter_all(&mut model, &["load c7 rate=5/s", "run 1s", "kill S1", "run 2s"]);
-    let from = model.run().now;
+    let from = model.run().timeline.now();
     enter_all(&mut model, &["run 2s", "kill leader", "run 2s"]);
     update(&mut model, ToolAction::Toggle(Pane::Chart));
     update(&mut model, ChartAction::ChooseRange(Some(TimeRange { from, to: from + Micros::millis(3_500) })));
@@ -131,12 +130,11 @@ fn a_link_has_the_range_and_the_whole_run_wherever_its_playhead_is() {
     let mut opened = crate::page_fixture::at_address(&model.place.screen.sharing.fragment);
     // On a slow device, or in a long run, opening plays only a part of the future.
     opened.with_run(|run, _, _| {
-        run.player = Player::open(run.player.recording().clone()).unwrap();
-        run.player.seek(run.now);
+        run.timeline.forget_future();
     });
     update(&mut opened, ToolAction::Toggle(Pane::Chart));
     assert_eq!((summarize(&opened), summarize(&model).outages), (summarize(&model), 1));
-    assert_eq!(opened.run().now, Time(500_000));
+    assert_eq!(opened.run().timeline.now(), Time(500_000));
 }
 
 #[test]

@@ -33,8 +33,8 @@ fn a_key_in_the_notes_window_does_what_it_does_in_the_presentation() {
         let mut model = start.clone();
         update(&mut model, msg);
         (
-            model.run().player.time_and_event_count(),
-            model.run().playback.playing,
+            model.run().timeline.player().time_and_event_count(),
+            model.run().timeline.playback().playing,
             model.place.screen.is_blank,
             model.surface.is_presenting,
         )
@@ -98,7 +98,7 @@ fn enter_sends_a_word_that_was_typed_before_the_field_got_the_focus() {
         update(&mut model, Input::Key { press: key(&name, Focus::Page), at: 0.0 });
     }
     assert_eq!(model.place.screen.field.input, "");
-    assert!(model.run().frame.cluster.machines[&ServerId(2)].host.is_none());
+    assert!(model.run().timeline.frame().cluster.machines[&ServerId(2)].host.is_none());
 }
 
 #[test]

@@ -52,9 +52,7 @@ fn three_servers(has_leader: bool) -> Model {
 
 /// Returns a copy that shares no state with the original.
 pub(super) fn copy(model: &Model) -> Model {
-    let mut copy = model.clone();
-    copy.run_mut().operation_log = Default::default();
-    copy
+    model.clone()
 }
 
 pub(super) fn paste(model: &mut Model, lines: &[&str]) {
@@ -76,7 +74,7 @@ fn try_typing(model: &mut Model, line: &str) -> bool {
 }
 
 fn acts(model: &Model) -> Vec<Timed> {
-    model.run().player.recording().acts.iter().cloned().collect()
+    model.run().timeline.player().recording().acts.iter().cloned().collect()
 }
 
 /// Returns what commands may have changed.
@@ -84,8 +82,8 @@ fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) 
     (
         acts(model),
         model.run().stage.queue.print(),
-        model.run().now,
-        model.run().playback.playing,
+        model.run().timeline.now(),
+        model.run().timeline.playback().playing,
         answers::latest(&model.run_page()),
     )
 }
@@ -102,9 +100,15 @@ fn add_caption(model: &mut Model) {
 
 /// Adds or deletes a caption, or adds one and undoes that, at a percentage of the run. Then returns to the present.
 fn edit_captions(model: &mut Model, (edit, percent): (u8, u64)) {
-    update(model, SeekAction::ToTime(Time(model.run().latest.0 * percent.min(100) / 100)));
-    let caption =
-        model.run().player.events().iter().find(|event| note_of(event).is_some()).map(|event| event.id);
+    update(model, SeekAction::ToTime(Time(model.run().timeline.latest().0 * percent.min(100) / 100)));
+    let caption = model
+        .run()
+        .timeline
+        .player()
+        .events()
+        .iter()
+        .find(|event| note_of(event).is_some())
+        .map(|event| event.id);
     match (edit, caption) {
         (0, Some(event)) => _ = update(model, EventListAction::Forget(event)),
         (1, _) => {
@@ -126,7 +130,7 @@ fn write_next(model: &mut Model, way: usize, number: usize) -> Vec<String> {
         _ => {
             let offer = guide::adapt_offer(
                 &model.run_page(),
-                story::offer(&model.run().frame.cluster, Button::Write),
+                story::offer(&model.run().timeline.frame().cluster, Button::Write),
             );
             update(model, Command::Button(Button::Write));
             return vec![offer.title.replace("Write x =", "SET x")];
@@ -173,7 +177,7 @@ proptest! {
             update(&mut model, Msg::Frame(50_000.0));
         }
         enter(&mut model, "run 600ms");
-        let calls = model.run().frame.cluster.clients.values().flat_map(|client| client.closed.iter());
+        let calls = model.run().timeline.frame().cluster.clients.values().flat_map(|client| client.closed.iter());
         let mut writes: Vec<_> = calls.filter(|call| !call.operation.command.reads_only()).collect();
         writes.sort_by_key(|call| call.applied.expect("nothing fails"));
         prop_assert_eq!(Vec::from_iter(writes.iter().map(|call| call.operation.command.to_string())), entered);
@@ -198,7 +202,7 @@ proptest! {
             edit_captions(&mut captioned, edit);
             prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
         }
-        let middle = Action::Seek(SeekAction::ToTime(Time(plain.run().latest.0 / 2)));
+        let middle = Action::Seek(SeekAction::ToTime(Time(plain.run().timeline.latest().0 / 2)));
         update(&mut plain, middle.clone());
         update(&mut captioned, middle);
         prop_assert_eq!(all_answers(&captioned), all_answers(&plain));

@@ -52,7 +52,7 @@ fn latest_caption(player: &Player) -> Option<String> {
 /// Goes through all captions in both directions, and checks each against the single run.
 fn check_captions(mut model: Model, change: &str) {
     let mut single = model.clone();
-    let count = notes::in_run(&model.run().player).count();
+    let count = notes::in_run(model.run().timeline.player()).count();
     update(&mut model, Input::ReducedMotion(true));
     compare(&mut model, change);
     update(&mut model, CompareAction::Seek(Time(0)));
@@ -71,9 +71,17 @@ fn check_captions(mut model: Model, change: &str) {
         notes::go_to_number(single.run_mut(), number);
         let context = format!("{}, caption {number}", single.run().name);
         assert_eq!(Some(&both.told[0]), notes::slide(single.run()).text.as_ref(), "{context}");
-        assert_eq!(both.players[0].events().last(), single.run().player.events().last(), "{context}");
-        assert_eq!(latest_caption(&both.players[1]), latest_caption(&single.run().player), "{context}");
-        assert_eq!(both.players.each_ref().map(Player::now), [single.run().now; 2], "{context}");
+        assert_eq!(
+            both.players[0].events().last(),
+            single.run().timeline.player().events().last(),
+            "{context}"
+        );
+        assert_eq!(
+            latest_caption(&both.players[1]),
+            latest_caption(single.run().timeline.player()),
+            "{context}"
+        );
+        assert_eq!(both.players.each_ref().map(Player::now), [single.run().timeline.now(); 2], "{context}");
     }
 }
 
@@ -255,7 +263,7 @@ fn a_presented_what_if_without_a_leader_starts_the_timers_of_both_runs() {
 #[test]
 fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     let mut model = compare_different_leaders();
-    let recording = model.run().player.recording().clone();
+    let recording = model.run().timeline.player().recording().clone();
     let leaders = list_leaders(&model);
     let results = shown(&model).comparison.table();
     submit(&mut model, "kill leader");
@@ -264,7 +272,10 @@ fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     let successors = list_leaders(&play_what_if(&mut model));
     assert!((0..2).all(|side| successors[side].is_some() && successors[side] != leaders[side]));
     assert_eq!((shown(&model).told[0].as_str(), list_leaders(&model)), ("a", leaders));
-    assert!(shown(&model).comparison.table() == results && *model.run().player.recording() == recording);
+    assert!(
+        shown(&model).comparison.table() == results
+            && *model.run().timeline.player().recording() == recording
+    );
 
     // Without a majority, the clusters never settle.
     submit(&mut model, "partition S1 | S2 | S3 | S4 | S5");

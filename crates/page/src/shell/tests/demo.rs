@@ -81,8 +81,8 @@ fn rewording_and_inserting_captions_changes_nothing_else() {
     let mut model = record(&SCRIPT);
     let set = write_of(&model);
     let ending = |model: &Model| {
-        let mut player = model.run().player.clone();
-        player.seek(model.run().latest);
+        let mut player = model.run().timeline.player().clone();
+        player.seek(model.run().timeline.latest());
         let machines = player.checked().cluster.machines.values();
         machines
             .map(|machine| (machine.log().clone(), machine.timer.as_ref().map(|timer| timer.at)))
@@ -92,7 +92,7 @@ fn rewording_and_inserting_captions_changes_nothing_else() {
     assert_eq!(write(&mut model, Draft { replaces: true, ..caption_at(2) }, " <b>\"2\" "), "");
     assert_eq!(slide(model.run()).text.as_deref(), Some("<b>\"2\""));
     write(&mut model, caption_at(4), "S4 is down");
-    assert!(model.run().frame.cluster.machines[&ServerId(4)].host.is_none());
+    assert!(model.run().timeline.frame().cluster.machines[&ServerId(4)].host.is_none());
     assert_eq!(list(&model), ["one", &set, "<b>\"2\"", "kill S4", "S4 is down", "start S4", "three"]);
     assert_eq!(ending(&model), before);
 }
@@ -114,7 +114,7 @@ fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed()
     assert_eq!(mark(&model, 2), "At this caption, the servers now have other entries than before.");
     assert_eq!(mark(&model, 0), "");
 
-    let leader = model.run().frame.cluster.leader().unwrap();
+    let leader = model.run().timeline.frame().cluster.leader().unwrap();
     write(&mut model, action_at(1), "kill leader; run 1s");
     assert_eq!(list(&model)[1], format!("kill {leader}"));
     assert!(mark(&model, 3).contains(&format!("Before: {leader}. Now: S")), "{}", mark(&model, 3));
@@ -199,7 +199,7 @@ fn an_edit_in_the_middle_adds_no_stop_at_the_end() {
 #[test]
 fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
     let mut model = record(&SCRIPT);
-    let (before, length) = (list(&model), model.run().latest);
+    let (before, length) = (list(&model), model.run().timeline.latest());
     enter(&mut model, "kill S5");
     enter(&mut model, "run 50ms");
     update(&mut model, EventListAction::Note("S5 is down".into()));
@@ -208,7 +208,7 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
         ["one", "kill S5", "S5 is down", &before[1], "two!", "kill S4", "start S4", "three!"]
     );
     assert_eq!(slide(model.run()).text.as_deref(), Some("S5 is down"));
-    assert!(model.run().latest.0 == length.0 + 50_000 && notes::are_told(&model.run_page()));
+    assert!(model.run().timeline.latest().0 == length.0 + 50_000 && notes::are_told(&model.run_page()));
     assert!(
         model.place.screen.notice.as_ref().is_some_and(|notice| notice.text.contains("check 2 later lines"))
     );
@@ -221,7 +221,8 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
 #[test]
 fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
     let mut model = record(&SCRIPT);
-    let before = (model.run().player.recording().clone(), model.run().branches.can_undo_and_redo());
+    let before =
+        (model.run().timeline.player().recording().clone(), model.run().branches.can_undo_and_redo());
     for (text, cause) in [
         (" ", "Type"),
         ("kil S5", "kill"),
@@ -233,7 +234,7 @@ fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
         let mistake = write(&mut model, action_at(1), text);
         assert!(mistake.contains(cause), "{text}: {mistake}");
         assert_eq!(
-            (model.run().player.recording().clone(), model.run().branches.can_undo_and_redo()),
+            (model.run().timeline.player().recording().clone(), model.run().branches.can_undo_and_redo()),
             before
         );
     }
@@ -302,7 +303,7 @@ proptest! {
         let mut model = record(&["set timers=off", "note \"a\"", "timeout S1", "settle", "note \"b\"", "kill S2", "note \"c\"", "start S2", "note \"d\""]);
         let mut versions = Vec::new();
         for (kind, position) in edits {
-            let (before, mut expected) = (model.run().player.recording().clone(), statements(&model));
+            let (before, mut expected) = (model.run().timeline.player().recording().clone(), statements(&model));
             let text = ["kill S2", "timeout S3", "settle", "note \"new\""].get(kind);
             match text {
                 None => {
@@ -313,12 +314,12 @@ proptest! {
                 Some(_) => continue,
             }
             prop_assert_eq!(statements(&model), expected);
-            assert_captions_are_in_place(model.run().player.recording());
+            assert_captions_are_in_place(model.run().timeline.player().recording());
             versions.push(before);
         }
         while let Some(version) = versions.pop() {
             update(&mut model, BranchAction::Undo);
-            prop_assert_eq!(model.run().player.recording(), &version);
+            prop_assert_eq!(model.run().timeline.player().recording(), &version);
         }
         prop_assert_eq!(list(&model).iter().filter(|line| line.ends_with('!')).count(), 0);
     }
@@ -330,14 +331,14 @@ fn an_election_that_an_edit_has_changed_can_go_to_its_earlier_winner_again() {
     for wait in ["40ms", "110ms", "170ms", "260ms"] {
         let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "run 800ms", "note \"two\""]);
         send(&mut model, DemoAction::Show(2));
-        let winner = model.run().frame.cluster.leader();
+        let winner = model.run().timeline.frame().cluster.leader();
         assert_eq!(write(&mut model, action_at(1), &format!("run {wait}")), "");
         let Some(offered) = editor::list_rows(model.run())[2].earlier_leader else { continue };
         changed += 1;
         send(&mut model, DemoAction::KeepWinner(2));
         assert_eq!(list(&model)[2], format!("timeout {offered}"));
         assert_eq!(editor::list_rows(model.run())[3].earlier_leader, None);
-        assert_eq!(model.run().frame.cluster.leader(), winner);
+        assert_eq!(model.run().timeline.frame().cluster.leader(), winner);
     }
     assert!(changed > 0);
 }

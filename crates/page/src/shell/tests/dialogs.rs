@@ -209,7 +209,8 @@ impl Visitor {
     }
 
     fn browse_events(&mut self, model: &Model) -> Option<Msg> {
-        let event = EventId(self.below(model.activity().run()?.player.kept_events().len() + 1) as u64);
+        let event =
+            EventId(self.below(model.activity().run()?.timeline.player().kept_events().len() + 1) as u64);
         let text = self.type_text(LINES);
         let list = [
             EventListAction::Filter(Filter { text: text.clone(), ..Filter::default() }),
@@ -316,7 +317,7 @@ impl Visitor {
             CompareAction::Branch(id),
             CompareAction::With(self.type_text(LINES)),
             CompareAction::Step(self.pick_direction()),
-            CompareAction::Seek(model.activity().run()?.now),
+            CompareAction::Seek(model.activity().run()?.timeline.now()),
             CompareAction::First,
         ];
         self.pick(branches.map(Msg::from).into_iter().chain(comparisons.map(Msg::from)))
@@ -360,7 +361,7 @@ impl Visitor {
             Msg::Frame(100_000.0),
             Command::Scripted("run 300ms".into()).into(),
             Command::Scripted(self.type_text(LINES)).into(),
-            SeekAction::ToTime(Time(model.activity().run()?.now.0 / 2)).into(),
+            SeekAction::ToTime(Time(model.activity().run()?.timeline.now().0 / 2)).into(),
             Command::Button(self.pick([
                 Button::Write,
                 Button::Crash,

@@ -90,7 +90,7 @@ fn pasted_lines_run_as_a_script() {
         "{:?}",
         console_lines(&model)
     );
-    assert!(model.run().frame.cluster.machines[&ServerId(5)].host.is_none());
+    assert!(model.run().timeline.frame().cluster.machines[&ServerId(5)].host.is_none());
     assert_eq!(model.place.screen.field.input, "");
     model.with_run(|run, role, cx| edit(run, role, cx, Edit::Walk(Direction::Back)));
     assert_eq!(model.place.screen.field.input, "kill S5", "its lines are in the history");
@@ -115,15 +115,21 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
 #[test]
 fn a_line_that_the_cluster_refuses_takes_the_whole_paste_back() {
     let (mut model, _) = with_a_leader();
-    let state =
-        |it: &Model| (it.run().now, statements(it), console_lines(it), it.run().frame.cluster.clients.len());
+    let state = |it: &Model| {
+        (
+            it.run().timeline.now(),
+            statements(it),
+            console_lines(it),
+            it.run().timeline.frame().cluster.clients.len(),
+        )
+    };
     let before = state(&model);
     let text = "SET x 1\nrun 1s\nkill S5\nkill S5\nGET x";
     update(&mut model, Command::Typed(text.into()));
     let reason = model.run().stage.mistake.clone().unwrap().reason;
     assert!(reason.starts_with("Nothing was run, because of line 4, `kill S5`. S5 "), "{reason}");
     assert_eq!((state(&model), &*model.place.screen.field.input), (before, text));
-    assert_eq!(model.run().operation_log.0.borrow().of((ClientId(1), 1)), []);
+    assert_eq!(model.run().timeline.operation_log().0.borrow().of((ClientId(1), 1)), []);
 }
 
 #[test]
@@ -133,7 +139,7 @@ fn the_headline_keeps_similar_keys_apart() {
     let [blue, pink] =
         ["blue", "pink"].map(|name| format!("SET /application/config/{name}/database/primary/host 1"));
     run_exactly(&mut model, &format!("{blue}\nrun 1s\n{pink}\nrun 1s"));
-    let cluster = &model.run().frame.cluster;
+    let cluster = &model.run().timeline.frame().cluster;
     let client = cluster.clients.values().next().unwrap();
     let labels: Vec<String> =
         client.closed.iter().map(|call| Trace::of(cluster, client.id, call).label()).collect();
@@ -164,7 +170,8 @@ fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
     );
     for letters in 47..80 {
         // In a narrow table, no box has room for a command.
-        let table = LogTable::of(&model.run().frame.cluster, Room { letters: 40, ..Room::default() });
+        let table =
+            LogTable::of(&model.run().timeline.frame().cluster, Room { letters: 40, ..Room::default() });
         let lines = table.list_entries(2, letters, None).lines;
         assert!(lines.iter().all(|line| line.words.ends_with(r#" = {"a":1}"#)), "{lines:?}");
         assert_ne!(lines[0].words, lines[1].words);
@@ -186,7 +193,10 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
         "Stopped at line 2 of 3: `expect leader S5`.",
         "expect leader S5\nstart S5",
     );
-    assert!(model.run().frame.cluster.machines[&ServerId(5)].host.is_none(), "what came before was done");
+    assert!(
+        model.run().timeline.frame().cluster.machines[&ServerId(5)].host.is_none(),
+        "what came before was done"
+    );
     check(
         &mut model,
         "heal\nexpect leader S5",
@@ -196,7 +206,7 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
     update(&mut model, Edit::Type("start S5\nkill S1".into()));
     update(&mut model, Command::Submit);
     assert!(
-        model.run().frame.cluster.machines[&ServerId(1)].host.is_none(),
+        model.run().timeline.frame().cluster.machines[&ServerId(1)].host.is_none(),
         "what was corrected is run by Enter"
     );
 }

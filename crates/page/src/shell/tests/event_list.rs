@@ -45,7 +45,7 @@ fn current_row(model: &Model) -> &ListedRow {
 fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
     let mut model = with_event_list();
     let all = model.run().event_list.count.0;
-    assert_eq!(all, model.run().player.kept_events().len());
+    assert_eq!(all, model.run().timeline.player().kept_events().len());
     let open = Filter::default;
     for (one, wanted) in [
         (Filter { text: "leads TERM".into(), ..open() }, "it leads term 1."),
@@ -70,8 +70,8 @@ fn choosing_an_event_seeks_to_it_and_describes_it() {
     filter(&mut model, Filter { text: "leads term 1".into(), ..Filter::default() });
     let row = model.run().event_list.rows[0].clone();
     update(&mut model, EventListAction::Choose(row.event));
-    assert_eq!(model.run().frame.event.as_ref().map(|event| event.id), Some(row.event));
-    assert_eq!(model.run().caption.event(), Some(row.event));
+    assert_eq!(model.run().timeline.frame().event.as_ref().map(|event| event.id), Some(row.event));
+    assert_eq!(model.run().timeline.caption().event(), Some(row.event));
     assert_eq!(current_row(&model).event, row.event);
     filter(&mut model, Filter::default());
     assert!(
@@ -108,7 +108,7 @@ fn old_events_are_found_over_several_frames() {
     };
     rest(&mut model);
     assert!(
-        model.run().player.kept_events()[0].id > EventId(1),
+        model.run().timeline.player().kept_events()[0].id > EventId(1),
         "the player does not know all of it by heart"
     );
     let crashes = Filter { text: "S5 crashes".into(), ..Filter::default() };
@@ -135,17 +135,21 @@ fn old_events_are_found_over_several_frames() {
 #[test]
 fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     let mut model = with_event_list();
-    let description =
-        |model: &Model| model.run().frame.event.as_ref().map(|event| (event.at, words::caption(event).text));
-    let (end, latest) = ((description(&model), words::state(&model.run().frame.cluster)), model.run().latest);
+    let description = |model: &Model| {
+        model.run().timeline.frame().event.as_ref().map(|event| (event.at, words::caption(event).text))
+    };
+    let (end, latest) = (
+        (description(&model), words::state(&model.run().timeline.frame().cluster)),
+        model.run().timeline.latest(),
+    );
     update(&mut model, SeekAction::ToTime(Time(latest.0 / 2)));
     update(&mut model, EventListAction::Note(" watch \"this\" ".into()));
-    let noted = model.run().frame.event.clone().unwrap();
+    let noted = model.run().timeline.frame().event.clone().unwrap();
     assert_eq!(words::caption(&noted).text, "watch \"this\"");
     assert!(current_row(&model).is_note);
     update(&mut model, SeekAction::Latest);
-    assert_eq!(model.run().latest, latest);
-    assert_eq!((description(&model), words::state(&model.run().frame.cluster)), end);
+    assert_eq!(model.run().timeline.latest(), latest);
+    assert_eq!((description(&model), words::state(&model.run().timeline.frame().cluster)), end);
 
     let text = saved_run::write(model.run());
     assert!(text.contains("note \"watch \\\"this\\\"\""), "{text}");
@@ -167,41 +171,45 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
 fn adding_a_note_keeps_the_known_future() {
     let mut model = with_event_list();
     update(&mut model, Command::Scripted("run 3s".into()));
-    let known =
-        |model: &Model| (model.run().player.kept_events().len(), model.run().player.timeline().turns.len());
-    let ((all, turns), latest) = (known(&model), model.run().latest);
-    let end = words::state(&model.run().frame.cluster);
+    let known = |model: &Model| {
+        (
+            model.run().timeline.player().kept_events().len(),
+            model.run().timeline.player().timeline().turns.len(),
+        )
+    };
+    let ((all, turns), latest) = (known(&model), model.run().timeline.latest());
+    let end = words::state(&model.run().timeline.frame().cluster);
     for (line, more) in [("note \"hm\"", 1), ("note \"again\"", 2)] {
         update(&mut model, SeekAction::ToTime(Time(300_000)));
         update(&mut model, Command::Scripted(line.into()));
-        assert_eq!((known(&model), model.run().latest), ((all + more, turns), latest), "{line}");
+        assert_eq!((known(&model), model.run().timeline.latest()), ((all + more, turns), latest), "{line}");
         assert_eq!(model.run().branches.tree().len(), 0, "it is no change of the past");
     }
-    let seen = model.run().player.timeline().turns.clone();
-    let event = model.run().frame.event.as_ref().unwrap().id;
+    let seen = model.run().timeline.player().timeline().turns.clone();
+    let event = model.run().timeline.frame().event.as_ref().unwrap().id;
     update(&mut model, EventListAction::Forget(event));
     assert_eq!(known(&model), (all + 1, turns));
     update(&mut model, BranchAction::Undo);
     update(&mut model, SeekAction::Latest);
-    assert_eq!(words::state(&model.run().frame.cluster), end);
+    assert_eq!(words::state(&model.run().timeline.frame().cluster), end);
     // The renumbered timeline must equal that of a fresh replay.
-    let mut again = Player::open(model.run().player.recording().clone()).unwrap();
+    let mut again = Player::open(model.run().timeline.player().recording().clone()).unwrap();
     again.run_to(latest);
     assert_eq!(
         (&again.timeline().turns, &again.timeline().lanes),
-        (&seen, &model.run().player.timeline().lanes)
+        (&seen, &model.run().timeline.player().timeline().lanes)
     );
 }
 
 #[test]
 fn adding_and_deleting_a_note_can_be_undone() {
     let mut model = with_event_list();
-    let middle = Time(model.run().latest.0 / 2);
+    let middle = Time(model.run().timeline.latest().0 / 2);
     update(&mut model, SeekAction::ToTime(middle));
     let noted = |model: &Model| saved_run::write(model.run()).contains("note \"here\"");
     update(&mut model, EventListAction::Note("here".into()));
     assert!(noted(&model));
-    let event = model.run().frame.event.as_ref().unwrap().id;
+    let event = model.run().timeline.frame().event.as_ref().unwrap().id;
     update(&mut model, BranchAction::Undo);
     assert!(!noted(&model));
     update(&mut model, BranchAction::Redo);

@@ -34,20 +34,22 @@ fn enter_all(model: &mut Model, lines: &[&str]) {
 fn with_lock(ttl: &str) -> (Model, Time) {
     let mut model = paused_cluster(3, true);
     enter_all(&mut model, &[&format!("SET lock me TTL {ttl}"), "run 150ms"]);
-    let Some(TimeLeft::Until(deadline)) = TimeLeft::of_key(&model.run().frame.cluster, b"lock") else {
+    let Some(TimeLeft::Until(deadline)) = TimeLeft::of_key(&model.run().timeline.frame().cluster, b"lock")
+    else {
         panic!()
     };
     (model, deadline)
 }
 
 fn count_holders(model: &Model) -> usize {
-    let hosts = model.run().frame.cluster.machines.values().flat_map(|machine| &machine.host);
+    let hosts = model.run().timeline.frame().cluster.machines.values().flat_map(|machine| &machine.host);
     hosts.filter(|host| host.store.get(b"lock").is_some()).count()
 }
 
 /// Returns the times of the entries that S1 has appended to let keys expire.
 fn list_proposals(model: &Model) -> Vec<Time> {
-    let entries = model.run().frame.cluster.machines[&ServerId(1)].log().iter().map(|(_, entry)| entry);
+    let entries =
+        model.run().timeline.frame().cluster.machines[&ServerId(1)].log().iter().map(|(_, entry)| entry);
     entries.filter(|entry| system_command(&entry.payload).is_some()).map(|entry| entry.stamp).collect()
 }
 
@@ -66,8 +68,8 @@ fn a_key_that_outlives_its_time_after_a_clock_was_put_back_is_explained() {
     let mut model = paused_cluster(3, true);
     enter_all(&mut model, &["clock S1 +60s", "SET a 1", "run 300ms", "clock S1 -60s", "run 1s"]);
     enter_all(&mut model, &["SET lock me NX TTL 2s", "run 3s"]);
-    let frame = &model.run().frame;
-    let reason = crate::story::reason(&frame.cluster, &[], model.run().player.events());
+    let frame = model.run().timeline.frame();
+    let reason = crate::story::reason(&frame.cluster, &[], model.run().timeline.player().events());
     assert!(reason.cause.starts_with("The log's time is 5") && reason.cause.contains("ahead"), "{reason:?}");
     let sight = crate::story::data::Sight { lines: 5, ..Default::default() };
     let data = crate::story::data::Data::of(&frame.cluster, false, &sight);
@@ -103,9 +105,12 @@ fn an_expiry_is_replayed_from_a_saved_run_and_after_undo() {
     let (mut model, deadline) = with_lock("300ms");
     enter_all(&mut model, &["run 1s", "GET lock", "run 100ms", "kill S3", "undo", "go 100 ms", "run 2s"]);
     assert_eq!(list_proposals(&model), [deadline]);
-    assert!(model.run().frame.violations.is_empty());
+    assert!(model.run().timeline.frame().violations.is_empty());
     let reopened = open_file(saved_run::write(model.run()));
-    assert_eq!((reopened.run().player.digest(), count_holders(&reopened)), (model.run().player.digest(), 0));
+    assert_eq!(
+        (reopened.run().timeline.player().digest(), count_holders(&reopened)),
+        (model.run().timeline.player().digest(), 0)
+    );
 }
 
 #[test]
@@ -122,7 +127,7 @@ fn a_key_expires_in_a_script_unless_the_script_forbids_it() {
 fn an_expiry_names_its_key_and_is_no_fault() {
     let (mut model, deadline) = with_lock("300ms");
     let label = |model: &Model| {
-        let cluster = &model.run().frame.cluster;
+        let cluster = &model.run().timeline.frame().cluster;
         let (index, entry) = cluster.machines[&ServerId(1)].log().iter().last().unwrap();
         facts::find_expiring_keys(cluster, index, entry)
     };
@@ -154,7 +159,7 @@ proptest! {
         enter_all(&mut model, &[&set_latency, &set, &run, "TTL lock", "run 900ms", "GET lock", "run 200ms"]);
         update(&mut model, CompareAction::With(format!("set latency={}..26ms", latencies[1])));
         for mut player in model.run().run_comparison.as_ref().unwrap().players.clone() {
-            player.seek(model.run().latest);
+            player.seek(model.run().timeline.latest());
             let clients = player.checked().cluster.clients.values();
             let mut calls = Vec::from_iter(clients.flat_map(|client| client.closed.iter()));
             calls.sort_by_key(|call| call.invoked_at);
@@ -171,13 +176,16 @@ proptest! {
 #[test]
 fn without_a_majority_the_leader_proposes_once_and_nothing_expires() {
     let (mut model, deadline) = with_lock("2s");
-    assert_eq!(describe_time_left(&model.run().frame.cluster, "lock").unwrap(), "1.9 s left");
+    assert_eq!(describe_time_left(&model.run().timeline.frame().cluster, "lock").unwrap(), "1.9 s left");
     enter_all(&mut model, &["kill S2 S3", "run 3s"]);
     assert_eq!((list_proposals(&model), count_holders(&model)), (vec![deadline], 1));
-    let reason = describe_time_left(&model.run().frame.cluster, "lock");
+    let reason = describe_time_left(&model.run().timeline.frame().cluster, "lock");
     assert_eq!(reason.unwrap(), "can't expire without a majority");
     enter_all(&mut model, &["start S2", "run 1s"]);
-    assert_eq!((describe_time_left(&model.run().frame.cluster, "lock"), count_holders(&model)), (None, 0));
+    assert_eq!(
+        (describe_time_left(&model.run().timeline.frame().cluster, "lock"), count_holders(&model)),
+        (None, 0)
+    );
 }
 
 #[test]
@@ -221,12 +229,12 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
         let (mut model, deadline) = with_lock("60s");
         enter(&mut model, line);
         update(&mut model, TimeAction::SkipToDeadline(deadline));
-        play_until(&mut model, |model| model.run().skip().is_none());
+        play_until(&mut model, |model| model.run().timeline.skip().is_none());
         assert_eq!(
-            (model.run().now, list_proposals(&model), count_holders(&model)),
+            (model.run().timeline.now(), list_proposals(&model), count_holders(&model)),
             (deadline, vec![deadline], 3)
         );
-        assert_eq!(model.run().playback.playing, is_playing);
+        assert_eq!(model.run().timeline.playback().playing, is_playing);
     }
 }
 
@@ -234,12 +242,15 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
 fn a_long_skip_can_be_stopped() {
     let (mut skipping, deadline) = with_lock("3600s");
     update(&mut skipping, TimeAction::SkipToDeadline(deadline));
-    assert!(skipping.run().skip().is_some());
+    assert!(skipping.run().timeline.skip().is_some());
     for stop in [message_for_escape(&skipping.page(), Focus::Text), Action::Time(TimeAction::PlayOrPause)] {
         let mut model = copy(&skipping);
         update(&mut model, stop);
         update(&mut model, Msg::Frame(16_000.0));
-        assert!(model.run().skip().is_none() && model.run().now < skipping.run().now + Micros::millis(100));
+        assert!(
+            model.run().timeline.skip().is_none()
+                && model.run().timeline.now() < skipping.run().timeline.now() + Micros::millis(100)
+        );
     }
 }
 
@@ -250,8 +261,9 @@ fn an_expiry_and_the_kill_after_a_slow_removal_are_not_the_visitors_actions() {
         &mut model,
         &["run 200ms", "pause S2", "remove S3", "run 200ms", "resume S2", "run 1s", "kill S2"],
     );
-    let acts = model.run().player.recording().acts.iter();
-    let automatic = acts.filter(|act| is_automatic(&model.run().frame.cluster, act.at, &act.statement, &[]));
+    let acts = model.run().timeline.player().recording().acts.iter();
+    let automatic =
+        acts.filter(|act| is_automatic(&model.run().timeline.frame().cluster, act.at, &act.statement, &[]));
     assert_eq!(Vec::from_iter(automatic.map(|act| act.statement.to_string())), ["kill S3"]);
 }
 

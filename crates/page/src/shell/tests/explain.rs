@@ -31,7 +31,7 @@ fn why_explains_the_caption_without_a_selection() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Action::Select(None));
     ask(&mut model, ExplainAction::Selected);
-    assert_eq!(sentence(&model), model.run().caption.told.text);
+    assert_eq!(sentence(&model), model.run().timeline.caption().told.text);
     assert!(matches!(model.run().selection, Some(Selection::Event(_))), "{:?}", model.run().selection);
     ask(&mut model, ExplainAction::Selected);
     assert!(model.run().explanation.is_some(), "of an event that is selected it is answered already");
@@ -46,15 +46,15 @@ fn why_explains_the_caption_without_a_selection() {
 fn closing_the_answer_resumes_only_a_run_that_it_paused() {
     let plays_after = |was_playing: bool, messages: &[Action]| {
         let (mut model, leader) = with_a_leader();
-        model.run_mut().playback.playing = was_playing;
+        model.run_mut().timeline.playback_mut().playing = was_playing;
         ask(&mut model, ExplainAction::Of(Subject::Role(leader)));
         ask(&mut model, ExplainAction::Told);
-        assert!(model.run().explanation.is_some() && !model.run().playback.playing);
+        assert!(model.run().explanation.is_some() && !model.run().timeline.playback().playing);
         for msg in messages {
             update(&mut model, msg.clone());
         }
         assert!(model.run().explanation.is_none(), "{messages:?}");
-        model.run().playback.playing
+        model.run().timeline.playback().playing
     };
     for close in [Action::Escape, Action::Tool(ToolAction::Close)] {
         assert!(plays_after(true, std::slice::from_ref(&close)), "{close:?}");
@@ -73,12 +73,12 @@ fn seeking_to_a_cause_keeps_the_answer() {
     let asked = model.run().explanation.clone();
     let first = asked.as_ref().unwrap().why.steps[0].clone();
     ask(&mut model, ExplainAction::Go(first.event));
-    assert_eq!(model.run().frame.event.as_ref().map(|event| event.id), Some(first.event));
-    assert_eq!(model.run().now, first.at);
+    assert_eq!(model.run().timeline.frame().event.as_ref().map(|event| event.id), Some(first.event));
+    assert_eq!(model.run().timeline.now(), first.at);
     assert_eq!(model.run().explanation, asked);
     let last = asked.unwrap().why.event.unwrap();
     ask(&mut model, ExplainAction::Go(last));
-    assert_eq!(model.run().frame.event.as_ref().map(|event| event.id), Some(last));
+    assert_eq!(model.run().timeline.frame().event.as_ref().map(|event| event.id), Some(last));
     assert!(has_leader(&model));
 }
 
@@ -87,7 +87,8 @@ fn everything_that_can_be_selected_can_be_asked_about() {
     let (mut model, leader) = with_a_leader();
     run_command_line(&mut model, "SET x 1");
     run_command_line(&mut model, "run 300ms");
-    let other = model.run().frame.cluster.machines.keys().copied().find(|id| *id != leader).unwrap();
+    let other =
+        model.run().timeline.frame().cluster.machines.keys().copied().find(|id| *id != leader).unwrap();
     let ends = Ends { from: leader.into(), to: other.into(), both: true };
     for selection in [
         Selection::Server(other),
@@ -115,7 +116,8 @@ fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
     for line in ["SET x 1", "run 200ms", "kill S5", "run 100ms"] {
         run_command_line(&mut model, line);
     }
-    let (acts, latest) = (model.run().player.recording().acts.len(), model.run().latest);
+    let (acts, latest) =
+        (model.run().timeline.player().recording().acts.len(), model.run().timeline.latest());
     let text = saved_run::write(model.run());
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     ask(&mut model, ExplainAction::Selected);
@@ -125,20 +127,24 @@ fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
 
     assert_eq!(model.run().name, "Run 1 without “a majority elects”");
     assert_eq!(model.effects, [Effect::SaveClosedRun { name: "Run 1".into(), text }, Effect::SaveRun]);
-    assert!(!model.run().frame.cluster.rules.keep(Rule::MajorityElects));
+    assert!(!model.run().timeline.frame().cluster.rules.keep(Rule::MajorityElects));
     assert_eq!(
-        model.run().frame.event.as_ref().map(|event| event.id),
+        model.run().timeline.frame().event.as_ref().map(|event| event.id),
         Some(elected),
         "the break is the event with that id now"
     );
-    assert!(!has_leader(&model) && !model.run().playback.playing);
-    assert_eq!(model.run().player.recording().acts.len(), acts + 1, "what was done later is done here too");
-    assert_eq!(model.run().latest, latest);
+    assert!(!has_leader(&model) && !model.run().timeline.playback().playing);
+    assert_eq!(
+        model.run().timeline.player().recording().acts.len(),
+        acts + 1,
+        "what was done later is done here too"
+    );
+    assert_eq!(model.run().timeline.latest(), latest);
     update(&mut model, SeekAction::Latest);
     assert!(
-        model.run().frame.cluster.clients.contains_key(&ClientId(1)),
+        model.run().timeline.frame().cluster.clients.contains_key(&ClientId(1)),
         "{:?}",
-        model.run().player.recording()
+        model.run().timeline.player().recording()
     );
 }
 
@@ -148,9 +154,9 @@ fn what_if_refuses_a_rule_that_cannot_be_switched_off() {
     ask(&mut model, ExplainAction::Selected);
     ask(&mut model, ExplainAction::WhatIfNot(Rule::AdoptHigherTerm));
     assert!(
-        model.run().caption.told.text.contains("cannot be switched off"),
+        model.run().timeline.caption().told.text.contains("cannot be switched off"),
         "{:?}",
-        model.run().caption.told
+        model.run().timeline.caption().told
     );
     assert_eq!(model.run().name, "Run 1");
 }
@@ -162,7 +168,7 @@ fn a_selected_refusal_gives_its_reason_on_its_card_and_under_why() {
         for line in ["run 100ms", "hold S3 -> S2 RequestVoteReply", "timeout S2", "timeout S3", "run 50ms"] {
             assert!(run_command_line(&mut model, line), "{line}");
         }
-        let held = model.run().frame.cluster.network.in_flight.values().find(|flight| flight.held);
+        let held = model.run().timeline.frame().cluster.network.in_flight.values().find(|flight| flight.held);
         let packet = held.unwrap().packet.clone();
         update(&mut model, Action::Select(Some(Selection::Message(packet.id))));
         let reason = "S3 refuses S2 its vote for term 2: it voted for itself in this term.";

@@ -21,7 +21,7 @@ const FAR: Time = Time(30_000_000);
 
 fn open_slow_page() -> Model {
     let mut model = new_model();
-    model.run_mut().stopwatch = || CLOCK_MILLIS.replace(CLOCK_MILLIS.get() + 10.0);
+    model.run_mut().timeline.fit(|| CLOCK_MILLIS.replace(CLOCK_MILLIS.get() + 10.0), None);
     model
 }
 
@@ -30,15 +30,18 @@ fn enter(model: &mut Model, text: &str) {
 }
 
 fn arrive(model: &mut Model) {
-    while model.run().job.is_some() {
-        let before = model.run().player.timeline().last().0;
+    while model.run().timeline.job().is_some() {
+        let before = model.run().timeline.player().timeline().last().0;
         update(model, Msg::Frame(16_000.0));
-        assert!(model.run().player.timeline().last().0 - before < 4_000, "a frame plays only a slice");
+        assert!(
+            model.run().timeline.player().timeline().last().0 - before < 4_000,
+            "a frame plays only a slice"
+        );
     }
 }
 
 fn list_times(model: &Model) -> Vec<Time> {
-    model.run().player.recording().acts.iter().map(|act| act.at).collect()
+    model.run().timeline.player().recording().acts.iter().map(|act| act.at).collect()
 }
 
 #[test]
@@ -46,11 +49,11 @@ fn lines_after_a_far_run_wait_for_its_end() {
     for texts in [&["kill S4; run 30s; kill S5"][..], &["kill S4", "run 30s", "kill S5"]] {
         let mut model = open_slow_page();
         texts.iter().for_each(|text| enter(&mut model, text));
-        assert!(model.run().is_seeking_far());
+        assert!(model.run().timeline.is_seeking_far());
         assert_eq!(statements(&model), ["kill S4"]);
         arrive(&mut model);
         assert_eq!(list_times(&model), [Time(0), FAR]);
-        assert!(model.run().playback.playing);
+        assert!(model.run().timeline.playback().playing);
         update(&mut model, BranchAction::Undo);
         assert_eq!(statements(&model).len(), usize::from(texts.len() > 1), "each text is one undo step");
     }
@@ -62,7 +65,11 @@ fn stop_puts_the_waiting_lines_back_into_the_field() {
     enter(&mut model, "run 30s; kill S5");
     enter(&mut model, "kill S4");
     update(&mut model, TimeAction::PlayOrPause);
-    assert!(model.run().job.is_none() && !model.run().playback.playing && model.run().now < FAR);
+    assert!(
+        model.run().timeline.job().is_none()
+            && !model.run().timeline.playback().playing
+            && model.run().timeline.now() < FAR
+    );
     assert_eq!(model.place.screen.field.input, "kill S5\nkill S4");
     assert_eq!(statements(&model), [""; 0]);
 }
@@ -72,7 +79,7 @@ fn a_refused_line_after_a_far_run_keeps_the_run_and_the_rest() {
     let mut model = open_slow_page();
     enter(&mut model, "kill S4; run 30s; resume S5; kill S3");
     arrive(&mut model);
-    assert_eq!((statements(&model), model.run().now), (vec!["kill S4".to_string()], FAR));
+    assert_eq!((statements(&model), model.run().timeline.now()), (vec!["kill S4".to_string()], FAR));
     assert_eq!(model.place.screen.field.input, "resume S5\nkill S3");
     assert!(model.run().stage.mistake.as_ref().unwrap().reason.contains("S5"));
 }
@@ -88,7 +95,7 @@ fn a_long_comparison_shows_its_progress_and_can_be_stopped() {
     update(&mut model, Msg::Frame(16_000.0));
     assert!(percent > 0 && model.run().comparison_progress() > Some(percent));
     update(&mut model, Action::Escape);
-    assert!(model.run().job.is_none() && model.place.screen.dialog.is_none());
+    assert!(model.run().timeline.job().is_none() && model.place.screen.dialog.is_none());
 
     update(&mut model, compare);
     arrive(&mut model);
@@ -103,10 +110,10 @@ fn the_history_of_a_long_run_can_show_all_of_it() {
     arrive(&mut model);
     update(&mut model, Action::History(HistoryAction::Whole));
     let run = model.run();
-    assert!(run.viewport.level == Level::Terms && run.viewport.shows_whole_run(&run.player));
+    assert!(run.viewport.level == Level::Terms && run.viewport.shows_whole_run(run.timeline.player()));
     let figure = run.viewport.figure().unwrap();
     let [start, middle, end] =
-        [0, 1, 2].map(|nth| figure.position(run.player.timeline().last(), Time(nth * FAR.0)));
+        [0, 1, 2].map(|nth| figure.position(run.timeline.player().timeline().last(), Time(nth * FAR.0)));
     assert!(
         (end - middle).abs_diff(middle - start) <= 1 && end > run.viewport.room.length / 2,
         "time is to scale"

@@ -30,7 +30,7 @@ fn before_a_long_wait() -> Model {
 fn wait(model: &mut Model) -> Position {
     for _ in 0..100 {
         if !model.page().needs_frames() {
-            return model.run().player.time_and_event_count();
+            return model.run().timeline.player().time_and_event_count();
         }
         update(model, Msg::Frame(16_000.0));
     }
@@ -44,19 +44,19 @@ fn next_and_back_cross_a_long_wait_over_several_frames() {
     update(&mut jumped, BACK);
     update(&mut model, NEXT);
     assert_eq!(
-        (model.run().now, &*model.run().throttled_frame.told.text),
+        (model.run().timeline.now(), &*model.run().timeline.throttled_frame().told.text),
         (Time(200_000), "Looking for the stop…")
     );
     update(&mut model, NEXT);
     assert_eq!(wait(&mut model), (CRASH_TIME, 1));
     assert!(
-        model.run().throttled_frame.told.text.contains("S1 crashes"),
+        model.run().timeline.throttled_frame().told.text.contains("S1 crashes"),
         "{:?}",
-        model.run().throttled_frame.told
+        model.run().timeline.throttled_frame().told
     );
 
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
-    assert_eq!(model.run().now, CRASH_TIME);
+    assert_eq!(model.run().timeline.now(), CRASH_TIME);
     assert_eq!(wait(&mut model), wait(&mut jumped));
 }
 

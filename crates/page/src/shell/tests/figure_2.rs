@@ -94,7 +94,8 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
     for rule in ROWS.iter().filter_map(|row| row.rule) {
         let mut model = page_fixture::at_address("#figure-2");
         update(&mut model, OpenAction::RunWithout(rule, scripts[rule.id()].clone()));
-        let captions: String = notes::in_run(&model.run().player).map(|(_, text)| text.to_string()).collect();
+        let captions: String =
+            notes::in_run(model.run().timeline.player()).map(|(_, text)| text.to_string()).collect();
         let is_stall = RULES[rule as usize].breaks == Some("stuck");
         let expected = if is_stall { "still stuck" } else { "is the mistake" };
         assert!(

@@ -30,7 +30,7 @@ fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) 
     let mut shots = Vec::new();
     while let Some(progress) = film.next_shot() {
         if let Poll::Ready(shot) = progress {
-            shots.push((shot, film.page().run.now));
+            shots.push((shot, film.page().run.timeline.now()));
         }
     }
     shots
@@ -43,15 +43,15 @@ fn an_animation_moves_as_next_does_and_rests_at_each_stop() {
         let shots = shoot(&model, 1..=count, Medium::Animation);
         let first = stops::of_notes(&model.run_page()).0.list.remove(0);
         update(&mut model, first.open);
-        let mut seen = vec![(stops::of_notes(&model.run_page()).1, model.run().now, true)];
+        let mut seen = vec![(stops::of_notes(&model.run_page()).1, model.run().timeline.now(), true)];
         for _ in 1..count {
             update(&mut model, Action::GoToStop(Direction::Onward));
-            while model.run().playback.playing {
+            while model.run().timeline.playback().playing {
                 update(&mut model, Msg::Frame(100_000.0));
                 seen.push((
                     stops::of_notes(&model.run_page()).1,
-                    model.run().now,
-                    !model.run().playback.playing,
+                    model.run().timeline.now(),
+                    !model.run().timeline.playback().playing,
                 ));
             }
         }
@@ -121,7 +121,7 @@ fn a_far_stop_is_reached_in_short_steps_and_keeps_its_own_caption() {
     model.with_run(|run, role, cx| {
         loading::begin_with(run, role, cx, Player::open(Recording::of_text(script).unwrap().0).unwrap())
     });
-    model.run_mut().latest = Time(200_000_000);
+    model.run_mut().timeline.set_latest(Time(200_000_000));
     for medium in [Medium::Handout, Medium::Animation] {
         let mut film = Film::new(&film::copy_story(&model.run_page()), 1..=2, medium);
         let steps: Vec<_> = std::iter::from_fn(|| film.next_shot()).collect();

@@ -19,15 +19,18 @@ fn run_lines(model: &mut Model, lines: &[&str]) {
 
 fn health(model: &Model) -> String {
     let narration = story::narrate_run(
-        &model.run().frame.cluster,
-        &model.run().frame.violations,
-        model.run().player.events(),
+        &model.run().timeline.frame().cluster,
+        &model.run().timeline.frame().violations,
+        model.run().timeline.player().events(),
     );
     format!("{} {}", narration.verdict, narration.meaning)
 }
 
 fn card(model: &Model) -> Option<story::card::Card> {
-    guide::card(&model.run_page(), &story::next(&model.run().frame.cluster, &model.run().guide.tried))
+    guide::card(
+        &model.run_page(),
+        &story::next(&model.run().timeline.frame().cluster, &model.run().guide.tried),
+    )
 }
 
 #[test]
@@ -50,8 +53,12 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
 fn only_a_first_visit_gets_the_example_and_is_told_so() {
     let mut first = new_model();
     watch(&mut first, 12);
-    let line =
-        guide::second_line::choose(&first.run_page(), &story::narrate(&first.run().frame.cluster), None, &[]);
+    let line = guide::second_line::choose(
+        &first.run_page(),
+        &story::narrate(&first.run().timeline.frame().cluster),
+        None,
+        &[],
+    );
     assert!(line.text.starts_with("We wrote a = 5 as an example"), "{line:?}");
     update(&mut first, OpenAction::OpeningScreen);
     let progress = format!("{FILE_HEADER}\nstep a b seen\n");
@@ -76,7 +83,7 @@ fn the_idle_write_never_changes_a_users_run() {
     });
     let lesson = page_fixture::open_lesson(Link::challenge("elect-s3"));
     for mut model in [touched, linked, saved, lesson] {
-        model.run_mut().playback.playing = true;
+        model.run_mut().timeline.playback_mut().playing = true;
         watch(&mut model, 30);
         assert_eq!((statements(&model), guide::suggestion(model.run())), (vec![], None));
     }
@@ -88,9 +95,11 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
     let (mut model, mut pressed) = (new_model(), Vec::new());
     for _ in 0..45 {
         watch(&mut model, 2);
-        if let Step::Act(action) = story::next(&model.run().frame.cluster, &model.run().guide.tried).step {
+        if let Step::Act(action) =
+            story::next(&model.run().timeline.frame().cluster, &model.run().guide.tried).step
+        {
             if action == Heal {
-                let insight = story::insight(&model.run().frame.cluster, Write);
+                let insight = story::insight(&model.run().timeline.frame().cluster, Write);
                 assert_eq!(insight.title, "Two leaders, but only one can save");
                 assert!(insight.writes[0].starts_with("x = 2 is not saved"), "{insight:?}");
                 assert_eq!(insight.writes[1], "x = 3 is saved.");
@@ -100,7 +109,10 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
         }
     }
     assert_eq!(pressed, [Write, Crash, Start, Split, Write, Write, Heal]);
-    assert!(matches!(story::next(&model.run().frame.cluster, &model.run().guide.tried).step, Step::Watch(_)));
+    assert!(matches!(
+        story::next(&model.run().timeline.frame().cluster, &model.run().guide.tried).step,
+        Step::Watch(_)
+    ));
     assert!(health(&model).starts_with("Healthy."), "{}", health(&model));
     let last = card(&model).unwrap();
     assert!(last.is_your_turn && last.text.to_string().starts_with("x = 2 is gone."), "{last:?}");
@@ -115,11 +127,11 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
 fn the_card_speaks_of_the_last_action_before_the_playhead() {
     let mut model = new_model();
     watch(&mut model, 12);
-    let mut moments = vec![(model.run().now, None)];
+    let mut moments = vec![(model.run().timeline.now(), None)];
     for (line, title) in [("kill S4", "S4 is down. Four are enough"), ("cut S2 - S3", "S2 and S3 can't talk")]
     {
         run_lines(&mut model, &["run 10ms", line, "run 10ms"]);
-        moments.push((model.run().now, Some(title.to_string())));
+        moments.push((model.run().timeline.now(), Some(title.to_string())));
     }
     for (at, title) in moments {
         update(&mut model, SeekAction::ToTime(at));
@@ -134,9 +146,12 @@ fn a_write_does_not_wait_for_a_dead_server() {
     update(&mut model, Command::Button(Button::Crash));
     update(&mut model, Command::Button(Button::Write));
     watch(&mut model, 20);
-    let leader = model.run().frame.cluster.leader().unwrap();
+    let leader = model.run().timeline.frame().cluster.leader().unwrap();
     assert_eq!(statements(&model), ["kill S1".into(), format!("SET x 1 @{leader}")]);
-    assert_eq!(story::narrate(&model.run().frame.cluster).write.as_deref(), Some("x = 1 is saved."));
+    assert_eq!(
+        story::narrate(&model.run().timeline.frame().cluster).write.as_deref(),
+        Some("x = 1 is saved.")
+    );
 }
 
 #[test]
@@ -164,17 +179,27 @@ fn why_explains_a_partition_pauses_and_offers_to_heal() {
     update(&mut model, Command::Button(Button::Split));
     watch(&mut model, 20);
     update(&mut model, ToolAction::Explain);
-    let reason = story::reason(&model.run().frame.cluster, &[], model.run().player.events());
+    let reason =
+        story::reason(&model.run().timeline.frame().cluster, &[], model.run().timeline.player().events());
     assert!(
-        reason.cause.starts_with("S1 is cut off from S3, S4 and S5") && !model.run().playback.is_advancing(),
+        reason.cause.starts_with("S1 is cut off from S3, S4 and S5")
+            && !model.run().timeline.playback().is_advancing(),
         "{reason:?}"
     );
-    let portrait =
-        |id| story::portrait(&model.run().frame.cluster, model.run().player.events(), ServerId(id));
+    let portrait = |id| {
+        story::portrait(
+            &model.run().timeline.frame().cluster,
+            model.run().timeline.player().events(),
+            ServerId(id),
+        )
+    };
     assert_eq!((portrait(1).commit_problem, portrait(2).commit_problem), (Some(reason.clone()), None));
     assert!(portrait(2).text.starts_with("It follows S1"));
     update(&mut model, Command::Remedy(reason.remedy));
-    assert!(model.run().playback.is_advancing() && !model.run().frame.cluster.network.any_cut());
+    assert!(
+        model.run().timeline.playback().is_advancing()
+            && !model.run().timeline.frame().cluster.network.any_cut()
+    );
 }
 
 #[test]
@@ -184,7 +209,9 @@ fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
     update(&mut model, Command::Button(Button::Crash));
     update(&mut model, OpenAction::OpeningScreen);
     assert!(
-        statements(&model).is_empty() && console_lines(&model).is_empty() && model.run().playback.playing
+        statements(&model).is_empty()
+            && console_lines(&model).is_empty()
+            && model.run().timeline.playback().playing
     );
     assert_eq!((model.run().name.as_str(), model.run().guide.tried.latest), ("Run 2", None));
 }
@@ -204,7 +231,7 @@ fn a_new_run_has_no_script_bar_in_place_of_its_card() {
         let mut model = new_model();
         let script = Plan { servers: 3, clients, ..Plan::default() }.script();
         update(&mut model, OpenAction::Begin { name: None, script, play: true });
-        let cluster = &model.run().frame.cluster;
+        let cluster = &model.run().timeline.frame().cluster;
         assert_eq!((cluster.machines.len(), cluster.loads.len()), (3, usize::from(clients)));
         assert!(model.run().script.is_none(), "with {clients} clients");
     }

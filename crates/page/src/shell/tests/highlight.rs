@@ -36,12 +36,12 @@ fn find_event_of(model: &mut Model, command: &str) -> EventId {
 fn event_highlights_its_row_servers_message_and_entry() {
     let mut model = sample_run();
     assert!(highlighted(&model.run_page()).is_empty());
-    let known = model.run().player.kept_events();
+    let known = model.run().timeline.player().kept_events();
     let committed =
         known.iter().rev().find(|event| words::caption(event).text.contains("commits up to index 2"));
     let event = committed.expect("x is committed").id;
     update(&mut model, Input::PointAt(Some(("data-event", event.0.to_string()))));
-    let leader = model.run().frame.cluster.leader().unwrap();
+    let leader = model.run().timeline.frame().cluster.leader().unwrap();
     for selector in [
         format!("[data-event=\"{}\"]", event.0),
         format!("[data-server=\"{leader}\"]"),
@@ -60,7 +60,7 @@ fn event_highlights_its_row_servers_message_and_entry() {
 fn crash_highlights_its_server_and_console_line() {
     let mut model = sample_run();
     run_command_line(&mut model, "kill S3");
-    let event = model.run().player.events().last().unwrap().id;
+    let event = model.run().timeline.player().events().last().unwrap().id;
     run_command_line(&mut model, "kill S4");
     let statement_event = find_event_of(&mut model, "kill S3");
     assert_eq!(
@@ -76,14 +76,14 @@ fn crash_highlights_its_server_and_console_line() {
 #[test]
 fn entry_highlights_its_events_only_while_paused() {
     let mut model = sample_run();
-    model.run_mut().playback.playing = false;
+    model.run_mut().timeline.playback_mut().playing = false;
     update(&mut model, Input::PointAt(Some(("data-entry", "S3:2".into()))));
     assert!(is_highlighted(&model, "[data-entry$=\":2\"]"));
-    let known = model.run().player.kept_events();
+    let known = model.run().timeline.player().kept_events();
     let committed = known.iter().find(|event| words::caption(event).text.contains("commits up to index 2"));
     assert!(is_highlighted(&model, &format!("[data-event=\"{}\"]", committed.unwrap().id.0)));
     assert!(collect(&model.run_page()).points.len() >= 5, "each server stored it");
-    model.run_mut().playback.playing = true;
+    model.run_mut().timeline.playback_mut().playing = true;
     assert_eq!(highlighted(&model.run_page()).len(), 1, "nobody reads that while time moves");
 }
 
@@ -110,17 +110,21 @@ fn seek_shows_the_most_important_skipped_event() {
     let (mut model, leader) = with_a_leader();
     run_command_line(&mut model, &format!("kill {leader}"));
     run_command_line(&mut model, "run 900ms");
-    let shown = &model.run().caption.told;
+    let shown = &model.run().timeline.caption().told;
     assert!(["leads term 2", "has saved entry"].iter().any(|words| shown.text.contains(words)), "{shown:?}");
     run_command_line(&mut model, "SET x 1");
     run_command_line(&mut model, "settle");
-    assert!(!model.run().caption.told.text.contains("changes nothing"), "{:?}", model.run().caption.told);
+    assert!(
+        !model.run().timeline.caption().told.text.contains("changes nothing"),
+        "{:?}",
+        model.run().timeline.caption().told
+    );
 }
 
 #[test]
 fn future_event_is_not_highlighted() {
     let mut model = sample_run();
-    let event = model.run().frame.event.as_ref().unwrap().id;
+    let event = model.run().timeline.frame().event.as_ref().unwrap().id;
     update(&mut model, Action::Select(Some(Selection::Event(event))));
     update(&mut model, Input::PointAt(Some(("data-event", event.0.to_string()))));
     assert!(!highlighted(&model.run_page()).is_empty());
@@ -133,14 +137,18 @@ fn future_event_is_not_highlighted() {
 #[test]
 fn the_console_goes_to_turning_points_of_a_kind() {
     let mut model = sample_run();
-    let end = model.run().now;
-    assert!(run_command_line(&mut model, "go start") && model.run().now == Time(0));
+    let end = model.run().timeline.now();
+    assert!(run_command_line(&mut model, "go start") && model.run().timeline.now() == Time(0));
     assert!(run_command_line(&mut model, "go next election"));
-    let elected = model.run().now;
-    assert!(words::caption(model.run().frame.event.as_ref().unwrap()).text.contains("leads term"));
-    assert!(run_command_line(&mut model, "go next answer") && model.run().now > elected);
-    assert!(model.run().caption.told.text.contains("has its answer"), "{:?}", model.run().caption.told);
-    assert!(run_command_line(&mut model, "go previous election") && model.run().now == elected);
-    assert!(run_command_line(&mut model, "go end") && model.run().now == end);
+    let elected = model.run().timeline.now();
+    assert!(words::caption(model.run().timeline.frame().event.as_ref().unwrap()).text.contains("leads term"));
+    assert!(run_command_line(&mut model, "go next answer") && model.run().timeline.now() > elected);
+    assert!(
+        model.run().timeline.caption().told.text.contains("has its answer"),
+        "{:?}",
+        model.run().timeline.caption().told
+    );
+    assert!(run_command_line(&mut model, "go previous election") && model.run().timeline.now() == elected);
+    assert!(run_command_line(&mut model, "go end") && model.run().timeline.now() == end);
     assert!(!run_command_line(&mut model, "go nowhere"));
 }

@@ -68,7 +68,7 @@ fn while_the_run_plays_the_picture_only_grows_and_scrolls_onward() {
     let (_, first) = find_arrow(&model, "S1 → S5: sends data");
     let before = (in_sight(&model), model.run().viewport.visible().0);
     update(&mut model, Command::Scripted("kill S1".into()));
-    model.run_mut().playback.playing = true;
+    model.run_mut().timeline.playback_mut().playing = true;
     watch(&mut model, 40);
     let (from, to) = model.run().viewport.visible();
     assert!(
@@ -93,7 +93,8 @@ fn a_press_on_an_arrow_opens_its_message_and_the_picture_stays() {
     let Target::Message { id, .. } = target else { unreachable!() };
     assert_eq!(model.run().selection, Some(Selection::Message(id)));
     assert!(
-        model.run().frame.cluster.network.in_flight.contains_key(&id) && model.run().now < model.run().latest
+        model.run().timeline.frame().cluster.network.in_flight.contains_key(&id)
+            && model.run().timeline.now() < model.run().timeline.latest()
     );
     assert_eq!(in_sight(&model), before);
 }
@@ -113,7 +114,7 @@ fn a_change_of_the_past_leaves_the_earlier_part_in_its_place() {
 #[test]
 fn a_press_on_an_empty_place_goes_there_and_a_drag_or_a_pinch_does_not() {
     let mut model = showing(&writes(6));
-    let (end, left) = (model.run().now, model.run().viewport.visible().0);
+    let (end, left) = (model.run().timeline.now(), model.run().viewport.visible().0);
     for gesture in [
         Msg::Input(Input::PointerMove(300.0)),
         Msg::Input(Input::Pinch { apart: 80.0, x: 440.0 }),
@@ -122,7 +123,7 @@ fn a_press_on_an_empty_place_goes_there_and_a_drag_or_a_pinch_does_not() {
         [Msg::Input(Input::PointerDown { x: 200.0, y: 10.0 }), gesture, Msg::Input(Input::PointerUp)]
             .into_iter()
             .for_each(|msg| _ = update(&mut model, msg));
-        assert_eq!((model.run().now, model.run().selection), (end, None));
+        assert_eq!((model.run().timeline.now(), model.run().selection), (end, None));
     }
     assert_eq!(
         (model.run().viewport.visible().0, model.run().viewport.offscreen_side()),
@@ -130,7 +131,7 @@ fn a_press_on_an_empty_place_goes_there_and_a_drag_or_a_pinch_does_not() {
     );
     press(&mut model, (200.0, 10.0));
     assert!(
-        model.run().now < end
+        model.run().timeline.now() < end
             && (model.run().viewport.offsets().playhead - f64::from(left + 100)).abs() < 15.0
     );
 }
@@ -141,19 +142,21 @@ fn dragging_the_playhead_moves_through_the_run() {
     let x = model.run().viewport.offsets().playhead + model.run().viewport.offsets().shift;
     update(&mut model, Input::PointerDown { x, y: 10.0 });
     update(&mut model, Input::PointerMove(x - 150.0));
-    assert!(model.run().now < model.run().latest && model.run().viewport.is_scrubbing());
+    assert!(
+        model.run().timeline.now() < model.run().timeline.latest() && model.run().viewport.is_scrubbing()
+    );
     update(&mut model, Input::PointerMove(1e9));
     update(&mut model, Input::PointerUp);
     assert!(
-        model.run().now == model.run().latest
-            && Rc::ptr_eq(&model.run().throttled_frame.frame, &model.run().frame)
+        model.run().timeline.now() == model.run().timeline.latest()
+            && Rc::ptr_eq(&model.run().timeline.throttled_frame().frame, model.run().timeline.frame())
     );
 }
 
 #[test]
 fn why_highlights_the_messages_that_led_to_a_leader() {
     let mut model = showing(&[]);
-    let leader = model.run().frame.cluster.leader().map(Selection::Server);
+    let leader = model.run().timeline.frame().cluster.leader().map(Selection::Server);
     update(&mut model, Action::Select(leader));
     update(&mut model, ExplainAction::Selected);
     let lines = collect(&model.run_page()).lines;
@@ -168,7 +171,7 @@ fn the_whole_run_is_shown_at_the_nearest_level_that_fits() {
     let choose_level = |count| {
         let mut model = showing(&writes(count));
         update(&mut model, HistoryAction::Whole);
-        assert!(model.run().viewport.shows_whole_run(&model.run().player), "{count} writes");
+        assert!(model.run().viewport.shows_whole_run(model.run().timeline.player()), "{count} writes");
         model.run().viewport.level
     };
     assert_eq!([1, 4, 30].map(choose_level), [Level::Steps, Level::Outline, Level::Terms]);
@@ -196,7 +199,10 @@ fn an_older_link_that_names_a_visible_part_opens_at_its_moment() {
         panes: Panes::read("history"),
         ..StartupInput::default()
     });
-    assert_eq!((other.run().moment(), other.run().viewport.offscreen_side()), (model.run().moment(), None));
+    assert_eq!(
+        (other.run().timeline.moment(), other.run().viewport.offscreen_side()),
+        (model.run().timeline.moment(), None)
+    );
     assert!(in_sight(&other).iter().any(|entry| entry.words == "c1: OK"));
 }
 
@@ -230,7 +236,7 @@ fn a_pressed_event_stays_in_the_middle_when_its_explanation_narrows_the_picture(
         .step_by(4)
         .flat_map(|x| (0..400).step_by(4).map(move |y| (f64::from(x), f64::from(y))));
     let is_event = |(x, y): &(f64, f64)| {
-        matches!(model.run().viewport.target_at(*x, *y, model.run().now), Some(Target::Event(_)))
+        matches!(model.run().viewport.target_at(*x, *y, model.run().timeline.now()), Some(Target::Event(_)))
     };
     let point = points.find(is_event).unwrap();
     press(&mut model, point);

@@ -37,7 +37,7 @@ fn deciding(model: &Model) -> (u16, Check) {
 fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
     let mut model = open_after(&["set fsync=0ms", "kill S4", "kill S5", "timeout S3"]);
     assert_eq!(deciding(&model), (3, Check::HasMajorityOfVotes));
-    let start = model.run().player.moment();
+    let start = model.run().timeline.player().moment();
     for expected in [(1, Check::LogIsLongEnough), (3, Check::HasMajorityOfVotes)] {
         let first = shown(&model).sent()[0].0.id;
         send(&mut model, InsideAction::Follow(first));
@@ -46,7 +46,7 @@ fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
     for _ in 0..5 {
         send(&mut model, InsideAction::Step(Direction::Back));
     }
-    assert_eq!(model.run().player.moment(), start);
+    assert_eq!(model.run().timeline.player().moment(), start);
 }
 
 #[test]
@@ -79,12 +79,12 @@ fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
     update(&mut model, RingAction::SelectNth(0));
     send(&mut model, InsideAction::SwitchGuessing);
     let vote = |model: &Model| {
-        model.run().frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for
+        model.run().timeline.frame().cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for
     };
     for count in 0..=4 {
         update(&mut model, Action::GoToStop(Direction::Onward));
         assert_eq!((model.run().inside.uncovered, vote(&model)), (Some(count), None));
-        assert!(model.run().player.timeline().last() < shown(&model).event.as_ref().unwrap().id);
+        assert!(model.run().timeline.player().timeline().last() < shown(&model).event.as_ref().unwrap().id);
     }
     update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!((model.run().inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
@@ -127,7 +127,8 @@ fn a_refused_change_shows_the_check_that_refused_it() {
 #[test]
 fn a_selected_heartbeat_is_shown_when_it_arrives() {
     let mut model = open_after(&["set timers=off", "timeout S1", "settle", "beat S1", "settle", "beat S1"]);
-    let flight = model.run().frame.cluster.network.in_flight.values().next().unwrap().packet.clone();
+    let flight =
+        model.run().timeline.frame().cluster.network.in_flight.values().next().unwrap().packet.clone();
     model.run_mut().selection = Some(Selection::Message(flight.id));
     model.with_run(|run, role, cx| inside::sync(run, role, cx, None));
     assert!(shown(&model).event.is_none());
@@ -142,13 +143,14 @@ fn guess_first_stops_a_playing_run_before_each_decision() {
     update(&mut model, PageAction::Present);
     update(&mut model, TimeAction::PlayOrPause);
     send(&mut model, InsideAction::SwitchGuessing);
-    assert!(!model.run().playback.playing);
+    assert!(!model.run().timeline.playback().playing);
     update(&mut model, Command::Button(crate::story::Action::Write));
-    let entries = |model: &Model| model.run().frame.cluster.machines[&ServerId(3)].log().last_index().0;
+    let entries =
+        |model: &Model| model.run().timeline.frame().cluster.machines[&ServerId(3)].log().last_index().0;
     let play = |model: &mut Model| (0..200).for_each(|_| _ = update(model, Msg::Frame(100_000.0)));
     play(&mut model);
     assert_eq!(
-        (model.run().playback.playing, model.run().inside.uncovered, entries(&model)),
+        (model.run().timeline.playback().playing, model.run().inside.uncovered, entries(&model)),
         (false, Some(0), 1)
     );
     assert!(crate::features::slide::shows_close_up(&model.run_page()));
@@ -157,7 +159,7 @@ fn guess_first_stops_a_playing_run_before_each_decision() {
     update(&mut model, TimeAction::PlayOrPause);
     play(&mut model);
     assert_eq!(
-        (model.run().playback.playing, model.run().inside.uncovered, entries(&model)),
+        (model.run().timeline.playback().playing, model.run().inside.uncovered, entries(&model)),
         (false, Some(0), 2)
     );
 }

@@ -84,7 +84,7 @@ fn why_waits_until_another_tool_opens() {
     let mut model = new_model();
     for (tool, is_playing) in [(Tool::Why, false), (Tool::Legend, true)] {
         update(&mut model, ToolAction::Open(tool));
-        assert_eq!(model.run().playback.playing, is_playing, "{tool:?}");
+        assert_eq!(model.run().timeline.playback().playing, is_playing, "{tool:?}");
     }
 }
 
@@ -93,7 +93,7 @@ fn the_list_the_buttons_and_the_clicker_go_through_the_same_stops() {
     for open in [Action::Open(OpenAction::Scenario("figure-8")), stops::open_situation(&EXAMPLES[1])] {
         let mut model = new_model();
         update(&mut model, open);
-        model.run_mut().playback.reduced_motion = true;
+        model.run_mut().timeline.playback_mut().reduced_motion = true;
         assert_eq!(model.page().layout().narrator, Some(Narrator::Notes));
         let mut go = |msg: Option<Action>, stop: usize| {
             update(&mut model, msg.unwrap());

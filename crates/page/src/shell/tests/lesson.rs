@@ -40,8 +40,8 @@ fn lesson(step: &str) -> Model {
 /// Plays the step to its end, resuming after each note.
 fn watch(model: &mut Model) {
     while lessons::show::is_under_way(model.run()) {
-        model.run_mut().playback.playing = true;
-        play_until(model, |model| !model.run().playback.playing);
+        model.run_mut().timeline.playback_mut().playing = true;
+        play_until(model, |model| !model.run().timeline.playback().playing);
     }
 }
 
@@ -92,7 +92,7 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
                 Some(Part::Do(_) | Part::Challenge(_)) => assert_solution_reaches_goal(&mut model, &context),
                 _ => {}
             }
-            assert_eq!(audit::check_pictures(&model.run().player), Ok(()), "{context}");
+            assert_eq!(audit::check_pictures(model.run().timeline.player()), Ok(()), "{context}");
         }
     }
     assert!(asked >= long_runs::sized(10, 60), "{asked} questions");
@@ -114,10 +114,10 @@ fn assert_solution_reaches_goal(model: &mut Model, context: &str) {
 #[test]
 fn a_step_pauses_for_its_question_and_then_reveals_the_answer() {
     let mut model = lesson("nobody-leads-yet");
-    assert!(model.run().playback.playing, "what a step shows is played");
+    assert!(model.run().timeline.playback().playing, "what a step shows is played");
     watch(&mut model);
-    assert_eq!(model.run().now, Time(100_000));
-    assert!(!model.run().playback.playing && model.open_lesson().at.shown);
+    assert_eq!(model.run().timeline.now(), Time(100_000));
+    assert!(!model.run().timeline.playback().playing && model.open_lesson().at.shown);
     learn(&mut model, LessonAction::Answer(Some(1)));
     assert_eq!(model.open_lesson().at.answer, AnswerState::Given(Some(1)));
     watch(&mut model);
@@ -141,8 +141,8 @@ fn playback_is_neither_too_short_nor_too_long() {
             learn(&mut model, LessonAction::Step(step));
             let mut wall = 0.0;
             while lessons::show::is_under_way(model.run()) {
-                model.run_mut().playback.playing = true;
-                wall += play_until(&mut model, |model| !model.run().playback.playing);
+                model.run_mut().timeline.playback_mut().playing = true;
+                wall += play_until(&mut model, |model| !model.run().timeline.playback().playing);
             }
             long = long.max(wall);
             steps += 1;
@@ -163,13 +163,14 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
             watch(&mut model);
             let since = model
                 .run()
-                .player
+                .timeline
+                .player()
                 .events()
                 .iter()
-                .filter(|event| Some(event.id) >= model.run().caption.event());
+                .filter(|event| Some(event.id) >= model.run().timeline.caption().event());
             let weights: Vec<Weight> = since.map(words::weight).collect();
             if weights.iter().skip(1).any(|later| *later >= weights[0] && *later > Weight::Dull) {
-                outdated.push(format!("{lesson} {step}: {}", model.run().caption.told.text));
+                outdated.push(format!("{lesson} {step}: {}", model.run().timeline.caption().told.text));
             }
         }
     }
@@ -179,7 +180,7 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
 #[test]
 fn a_note_is_a_cue_at_which_playing_stops() {
     let mut model = open(Link::lesson("05-replication", Some("the-check")));
-    play_until(&mut model, |model| !model.run().playback.playing);
+    play_until(&mut model, |model| !model.run().timeline.playback().playing);
     assert!(model.open_lesson().at.remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
 }
 

@@ -11,11 +11,11 @@ use crate::raft::Micros;
 use crate::recording::{Author, CommandLine, Timed};
 
 fn last_act(model: &Model) -> &Timed {
-    model.run().player.recording().acts.last().unwrap()
+    model.run().timeline.player().recording().acts.last().unwrap()
 }
 
 fn count_crashed(model: &Model) -> usize {
-    model.run().frame.cluster.machines.values().filter(|machine| machine.host.is_none()).count()
+    model.run().timeline.frame().cluster.machines.values().filter(|machine| machine.host.is_none()).count()
 }
 
 fn add_caption(model: &mut Model, text: &str) {
@@ -30,7 +30,7 @@ fn edit_demo(model: &mut Model, before: &str, replaces: bool, text: &str) {
         update(model, msg);
     }
     assert_eq!(model.run().demo.draft, None);
-    update(model, SeekAction::ToTime(model.run().latest));
+    update(model, SeekAction::ToTime(model.run().timeline.latest()));
 }
 
 fn reopen(text: String) -> Model {
@@ -44,7 +44,7 @@ fn a_line_knows_its_author_its_spelling_and_its_wait() {
     let mut model = five_servers();
     enter(&mut model, "SET a 1");
     assert_eq!(last_act(&model).line, CommandLine::by(Author::Typed));
-    let entered_at = model.run().now;
+    let entered_at = model.run().timeline.now();
     enter_all(&mut model, &["redis-cli get a", ""]);
     let Timed { at, line, .. } = last_act(&model);
     assert!(line.waited > Micros(0));
@@ -98,9 +98,9 @@ fn a_spelling_that_means_something_else_is_not_shown() {
     let mut model = five_servers();
     for (line, forged) in [("SET a 1", "SET a 2"), ("c2: GET b", "c3: GET b"), ("kill S4", "isolate S4")] {
         enter(&mut model, line);
-        let position = model.run().player.recording().acts.len() - 1;
+        let position = model.run().timeline.player().recording().acts.len() - 1;
         let line = CommandLine { text: Some(forged.into()), ..CommandLine::by(Author::Typed) };
-        model.run_mut().player.set_line(position, line);
+        model.run_mut().timeline.set_line(position, line);
     }
     assert_eq!(console_lines(&model), ["SET a 1 @S1", "c2: GET b", "kill S4"]);
 }
@@ -148,7 +148,7 @@ fn only_a_correction_takes_a_refused_text_out_of_the_field() {
 fn every_branch_of_a_reopened_run_lists_its_commands() {
     let mut model = five_servers();
     enter_all(&mut model, &["SET owner ada", ""]);
-    let before = model.run().now;
+    let before = model.run().timeline.now();
     enter_all(&mut model, &["run 10ms", "SET city London", ""]);
     update(&mut model, SeekAction::ToTime(before));
     enter_all(&mut model, &["SET city Paris", ""]);

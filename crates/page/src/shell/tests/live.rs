@@ -93,7 +93,7 @@ impl LiveFixture {
 
     fn run_sent_statements(&mut self) {
         while let Some(effect) = self.model.effects.pop() {
-            assert!(effect != Effect::SaveRun || !self.model.run().player.recording().is_real());
+            assert!(effect != Effect::SaveRun || !self.model.run().timeline.player().recording().is_real());
             let Effect::Order(statement) = effect else { continue };
             match Order::of(&statement).unwrap() {
                 Order::Process(id, ProcessAction::Kill) => self.cluster.kill(id, 0),
@@ -144,7 +144,7 @@ impl LiveFixture {
     fn assert_shows(&self, expected: DisplayMode) {
         assert_eq!(showing(&self.model), Some(expected), "{:?}", Banner::of(&self.model.page()));
         if expected == DisplayMode::Live {
-            assert_eq!(self.model.run().frame.cluster.leader(), self.cluster.leader());
+            assert_eq!(self.model.run().timeline.frame().cluster.leader(), self.cluster.leader());
         }
     }
 }
@@ -178,10 +178,10 @@ fn an_election_is_replayed_slowly_and_explained() {
     page.send(LiveAction::ReplayHighlight);
     page.advance(2);
     page.assert_shows(DisplayMode::Past);
-    assert_eq!(page.model.run().frame.cluster.leader(), None);
+    assert_eq!(page.model.run().timeline.frame().cluster.leader(), None);
     page.advance(20);
     assert_eq!(
-        (page.model.run().playback.playing, page.model.run().frame.cluster.leader()),
+        (page.model.run().timeline.playback().playing, page.model.run().timeline.frame().cluster.leader()),
         (false, Some(page.leader()))
     );
     page.send(LiveAction::Return);
@@ -200,8 +200,15 @@ fn an_election_is_replayed_slowly_and_explained() {
 fn a_write_is_replayed_slowly_and_explained() {
     let mut page = LiveFixture::new();
     let has_x = |page: &LiveFixture| {
-        let hosts =
-            page.model.run().frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+        let hosts = page
+            .model
+            .run()
+            .timeline
+            .frame()
+            .cluster
+            .machines
+            .values()
+            .filter_map(|machine| machine.host.as_ref());
         { hosts }.any(|host| host.store.get(b"x").is_some())
     };
     page.enter("GET x");
@@ -214,28 +221,36 @@ fn a_write_is_replayed_slowly_and_explained() {
     page.send(LiveAction::ReplayHighlight);
     page.advance(10);
     assert_eq!(
-        (page.model.run().playback.slowdown(), page.model.run().playback.playing, has_x(&page)),
+        (
+            page.model.run().timeline.playback().slowdown(),
+            page.model.run().timeline.playback().playing,
+            has_x(&page)
+        ),
         (10_000, true, false)
     );
     page.advance(10);
-    assert_eq!((page.model.run().playback.playing, has_x(&page)), (false, true));
+    assert_eq!((page.model.run().timeline.playback().playing, has_x(&page)), (false, true));
     page.send(LiveAction::ExplainHighlight);
     assert!(page.model.run().explanation.as_ref().unwrap().why.steps.len() > 2);
 
     page.send(LiveAction::Return);
     page.advance(1);
     page.send(TimeAction::Speed(0));
-    assert_eq!(page.model.run().playback.slowdown(), 1_000);
+    assert_eq!(page.model.run().timeline.playback().slowdown(), 1_000);
 }
 
 #[test]
 fn leaving_a_scenario_returns_to_the_real_past_and_its_speed_while_the_recording_has_that_moment() {
     let stop = |model: &Model| {
-        (model.run().player.time_and_event_count(), model.run().playback.stop, model.run().playback.playing)
+        (
+            model.run().timeline.player().time_and_event_count(),
+            model.run().timeline.playback().stop,
+            model.run().timeline.playback().playing,
+        )
     };
     for has_new_recording in [false, true] {
         let mut page = LiveFixture::new();
-        page.send(SeekAction::ToTime(Time(page.model.run().now.0 - 300_000)));
+        page.send(SeekAction::ToTime(Time(page.model.run().timeline.now().0 - 300_000)));
         page.send(TimeAction::Speed(1));
         let left = stop(&page.model);
         page.send(OpenAction::Scenario("crash"));
@@ -278,7 +293,8 @@ fn a_write_that_a_new_leader_overwrote_is_called_gone() {
         node.cause_fault(Fault::Partition(vec![vec![old], others]), uptime);
         node.submit(0, operation, None, uptime);
     });
-    let write = |page: &LiveFixture| story::narrate(&page.model.run().frame.cluster).write.unwrap();
+    let write =
+        |page: &LiveFixture| story::narrate(&page.model.run().timeline.frame().cluster).write.unwrap();
     page.advance(7);
     assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
     page.send(Command::Button(Button::Heal));
@@ -344,14 +360,15 @@ fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
     page.send(TimeAction::PlayOrPause);
     page.advance(3);
     page.assert_shows(DisplayMode::Live);
-    assert!(page.model.run().now < Time(20_000_000));
+    assert!(page.model.run().timeline.now() < Time(20_000_000));
     assert!(statements(&page.model).iter().any(|line| line.starts_with("note")));
 }
 
 #[test]
 fn files_links_and_scenarios_send_nothing() {
     let mut other = LiveFixture::new();
-    let script = other.model.run().player.recording().to_script(other.model.run().now) + "kill S1\nSET x 1\n";
+    let script = other.model.run().timeline.player().recording().to_script(other.model.run().timeline.now())
+        + "kill S1\nSET x 1\n";
     other.send(ShareAction::Show);
     let begin = Action::Open(OpenAction::Begin { name: None, script: script.clone(), play: true });
     let links = [other.model.place.screen.sharing.fragment, "#scenario=crash".into()].map(Msg::linked);
@@ -433,7 +450,7 @@ fn a_static_host_says_how_to_get_real_servers() {
     let mut model = connecting();
     update(&mut model, Reply::Live(LiveReport::Disconnected { is_busy: false }));
     watch(&mut model, 3);
-    assert!(showing(&model).is_none() && model.run().frame.cluster.leader().is_some());
+    assert!(showing(&model).is_none() && model.run().timeline.frame().cluster.leader().is_some());
     assert!(model.place.screen.notice.unwrap().text.contains("raftarium cluster"));
 }
 
@@ -449,7 +466,8 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
     page.send(Command::Button(Button::Start));
     page.advance(1);
     page.send(ToolAction::CompareReads);
-    let Run { player, frame, read_comparison: comparison, now, .. } = page.model.run();
+    let Run { timeline, read_comparison: comparison, .. } = page.model.run();
+    let (player, frame, now) = (timeline.player(), timeline.frame(), &timeline.now());
     assert_eq!(player.timeline().lanes[&page.leader()].spans[0].part, Part::Leads);
     assert!(player.timeline().lanes[&old].spans[1].term.is_some_and(|term| term.0 > 0));
     let total = frame.figures.total();
@@ -460,7 +478,7 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
         assert!(export::export(player.recording(), *now, form).unwrap().lines().count() > 50);
     }
     page.enter("cluster 7");
-    assert_eq!(page.model.run().frame.cluster.machines.len(), 7);
+    assert_eq!(page.model.run().timeline.frame().cluster.machines.len(), 7);
 }
 
 #[test]
@@ -474,13 +492,13 @@ fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulat
         let mut model = new_model();
         update(&mut model, msg);
         assert_eq!(
-            (showing(&model), model.run().player.digest()),
-            (Some(DisplayMode::Recorded), page.model.run().player.digest())
+            (showing(&model), model.run().timeline.player().digest()),
+            (Some(DisplayMode::Recorded), page.model.run().timeline.player().digest())
         );
         update(&mut model, TimeAction::PlayOrPause);
         watch(&mut model, 1);
         assert_eq!(
-            (showing(&model), model.run().frame.cluster.leader()),
+            (showing(&model), model.run().timeline.frame().cluster.leader()),
             (Some(DisplayMode::Simulated), Some(page.leader()))
         );
     }
@@ -516,11 +534,11 @@ fn a_removed_server_whose_process_has_ended_is_not_called_crashed() {
     let (leader, other) = (page.leader(), ServerId(page.leader().0 % 3 + 1));
     page.cluster.kill(other, 0);
     page.advance(1);
-    assert_eq!(words::role_in(&page.model.run().frame.cluster, other), "crashed");
+    assert_eq!(words::role_in(&page.model.run().timeline.frame().cluster, other), "crashed");
     let remove = Admin::Change(Change::Remove(other));
     page.cluster.with_node(leader, |node, uptime| node.administer(remove, uptime).unwrap());
     page.advance(1);
-    assert_eq!(words::role_in(&page.model.run().frame.cluster, other), "removed");
+    assert_eq!(words::role_in(&page.model.run().timeline.frame().cluster, other), "removed");
 }
 
 #[test]
@@ -529,7 +547,7 @@ fn a_real_run_opens_without_a_pass_over_its_data_for_each_early_event() {
     run_command_line(&mut page.model, "SSET s a b c d e f g h i j k l m n o p q r s t");
     page.advance(1);
     page.begin_epoch();
-    let recording = page.model.run().player.recording().clone();
+    let recording = page.model.run().timeline.player().recording().clone();
     let mut player = Player::open(recording).unwrap();
     let items = work::of(|| assert!((0..100).all(|_| player.step())));
     assert!(items <= 10 * 3 * 20, "{items} items in three stores of 20");
@@ -548,5 +566,5 @@ fn there_is_no_run_until_the_recording_of_the_servers_has_been_replayed() {
     assert!(page.model.activity().is_connecting() && page.model.page().needs_frames());
     assert_eq!(showing(&page.model), Some(DisplayMode::Connecting));
     watch(&mut page.model, 1);
-    assert!(page.model.run().is_live());
+    assert!(page.model.run().timeline.is_live());
 }

@@ -22,11 +22,15 @@ fn after(servers: u16, lines: &str) -> Model {
 }
 
 fn ask_why(model: &Model) -> story::Reason {
-    story::reason(&model.run().frame.cluster, &model.run().frame.violations, model.run().player.events())
+    story::reason(
+        &model.run().timeline.frame().cluster,
+        &model.run().timeline.frame().violations,
+        model.run().timeline.player().events(),
+    )
 }
 
 fn list_sides(model: &Model) -> Vec<Vec<u16>> {
-    sides(&model.run().frame.cluster)
+    sides(&model.run().timeline.frame().cluster)
         .iter()
         .map(|side| side.servers.iter().map(|id| id.0).collect())
         .collect()
@@ -37,7 +41,7 @@ fn is_saved_by_script(model: &Model, change: &str) -> bool {
     let mut model = copy(model);
     run_command_line(&mut model, change)
         && run_command_line(&mut model, "run 140ms")
-        && facts::recent_changes(&model.run().frame.cluster)
+        && facts::recent_changes(&model.run().timeline.frame().cluster)
             .next()
             .is_some_and(|it| it.state == ChangeState::Done)
 }
@@ -105,11 +109,14 @@ fn a_joining_server_that_is_off_is_named_and_can_be_started() {
         assert_eq!(replies(&model)[0], format!("add S5 → {answer} [Start S5]"));
         press_offer(&mut model, "Start S5");
         enter(&mut model, "run 400ms");
-        assert!(facts::configuration(&model.run().frame.cluster).unwrap().is_voter(ServerId(5)), "{wait}");
+        assert!(
+            facts::configuration(&model.run().timeline.frame().cluster).unwrap().is_voter(ServerId(5)),
+            "{wait}"
+        );
     }
     let model = after(5, "remove S5; run 200ms; add S5");
     assert_eq!(
-        story::narrate(&model.run().frame.cluster).headline,
+        story::narrate(&model.run().timeline.frame().cluster).headline,
         "S1 leads. S5 can't join while it is off."
     );
     assert_eq!(ask_why(&model).remedy, [Statement::Start(ServerId(5))]);
@@ -126,7 +133,7 @@ fn the_offer_to_promote_outlasts_the_next_change() {
     assert_eq!(label, "Promote S4");
     update(&mut model, msg);
     enter(&mut model, "run 200ms");
-    assert!(facts::configuration(&model.run().frame.cluster).unwrap().is_voter(ServerId(4)));
+    assert!(facts::configuration(&model.run().timeline.frame().cluster).unwrap().is_voter(ServerId(4)));
     assert!(find_offer(&model).is_none());
 }
 
@@ -167,7 +174,7 @@ fn a_removed_server_that_returns_joins_no_two_sides() {
     press_menu(&mut model, 4, "Add again");
     enter(&mut model, "run 140ms");
     assert_eq!(list_sides(&model), [vec![1, 2, 4], vec![3]]);
-    assert!(facts::configuration(&model.run().frame.cluster).unwrap().is_voter(ServerId(4)));
+    assert!(facts::configuration(&model.run().timeline.frame().cluster).unwrap().is_voter(ServerId(4)));
 }
 
 #[test]
@@ -179,6 +186,6 @@ fn a_change_keeps_its_answer_in_a_long_run_that_is_opened_again() {
     }
     let mut reopened = super::script_runner::opened(&saved_run::write(model.run()));
     super::watch(&mut reopened, 1);
-    assert!(reopened.run().player.kept_events()[0].at > Time(1_000_000));
+    assert!(reopened.run().timeline.player().kept_events()[0].at > Time(1_000_000));
     assert_eq!(super::stage::replies(&reopened)[1], "add S4 → Joined, with a vote.");
 }

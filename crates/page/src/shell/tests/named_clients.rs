@@ -17,7 +17,7 @@ fn enter(model: &mut Model, lines: &[&str]) {
 
 fn list_askers(model: &Model) -> Vec<u32> {
     let asker = |it: &Statement| if let Statement::Ask { client, .. } = it { Some(client.0) } else { None };
-    model.run().player.recording().acts.iter().filter_map(|act| asker(&act.statement)).collect()
+    model.run().timeline.player().recording().acts.iter().filter_map(|act| asker(&act.statement)).collect()
 }
 
 #[test]
@@ -50,6 +50,6 @@ fn no_kind_of_line_makes_the_next_one_read_the_whole_recording() {
     for line in ["GET x", "c2: SET x 1", "heal", "heal; c3: GET x"] {
         update(&mut model, Command::Typed(line.into()));
         let run = model.run();
-        assert_eq!(run.stage.named_clients, NamedClients::of(&run.player), "{line}");
+        assert_eq!(run.stage.named_clients, NamedClients::of(run.timeline.player()), "{line}");
     }
 }

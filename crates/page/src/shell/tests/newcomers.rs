@@ -15,20 +15,20 @@ fn run_and_read_output(line: &str) -> (Model, String) {
 fn common_guesses_work() {
     let (model, output) = run_and_read_output("isolate S3");
     assert_eq!(output, "isolate S3");
-    assert!(model.run().frame.cluster.network.is_cut(ServerId(3).into(), ServerId(1).into()));
+    assert!(model.run().timeline.frame().cluster.network.is_cut(ServerId(3).into(), ServerId(1).into()));
     assert!(run_and_read_output("why is S2 no leader?").0.run().explanation.is_some());
     assert!(run_and_read_output("why").0.run().explanation.is_some());
-    assert!(run_and_read_output("play").0.run().playback.playing);
+    assert!(run_and_read_output("play").0.run().timeline.playback().playing);
     for line in ["crash S2", "kill 2", "kill S2, S4"] {
-        let machines = run_and_read_output(line).0.run().frame.cluster.machines.clone();
+        let machines = run_and_read_output(line).0.run().timeline.frame().cluster.machines.clone();
         assert!(machines[&ServerId(2)].host.is_none(), "{line}");
     }
-    assert_eq!(run_and_read_output("load c2").0.run().frame.cluster.loads.len(), 1);
+    assert_eq!(run_and_read_output("load c2").0.run().timeline.frame().cluster.loads.len(), 1);
     let (mut model, _) = run_and_read_output("kill S3");
     run_command_line(&mut model, "undo");
-    assert!(model.run().frame.cluster.machines[&ServerId(3)].host.is_some());
+    assert!(model.run().timeline.frame().cluster.machines[&ServerId(3)].host.is_some());
     run_command_line(&mut model, "redo");
-    assert!(model.run().frame.cluster.machines[&ServerId(3)].host.is_none());
+    assert!(model.run().timeline.frame().cluster.machines[&ServerId(3)].host.is_none());
 }
 
 #[test]

@@ -99,25 +99,31 @@ fn answer_in_turn(lines: &[String]) -> Vec<Option<ExpectedAnswer>> {
 fn collect_responses(model: &mut Model) -> Vec<Option<Response>> {
     enter(model, "run until leader");
     while queue_has_work(model) {
-        assert!(model.run().now < Time(20_000_000), "a request hangs: {:?}", model.run().stage.queue);
+        assert!(
+            model.run().timeline.now() < Time(20_000_000),
+            "a request hangs: {:?}",
+            model.run().stage.queue
+        );
         enter(model, "run 100ms");
     }
     let mut positions = std::collections::BTreeMap::new();
     let mut responses = Vec::new();
-    for act in model.run().player.recording().acts.iter() {
+    for act in model.run().timeline.player().recording().acts.iter() {
         let Statement::Ask { client, .. } = act.statement else { continue };
         let position: &mut usize = positions.entry(client).or_default();
-        responses.push(match Reply::of(&model.run().frame.cluster.clients[&client].closed[*position]) {
-            Reply::Answered(response, _) => Some(response.clone()),
-            _ => None,
-        });
+        responses.push(
+            match Reply::of(&model.run().timeline.frame().cluster.clients[&client].closed[*position]) {
+                Reply::Answered(response, _) => Some(response.clone()),
+                _ => None,
+            },
+        );
         *position += 1;
     }
     responses
 }
 
 fn queue_has_work(model: &Model) -> bool {
-    queue::has_open_request(&model.run().stage, &model.run().frame.cluster)
+    queue::has_open_request(&model.run().stage, &model.run().timeline.frame().cluster)
 }
 
 fn check_answers(model: &mut Model, lines: &[String]) {
@@ -148,7 +154,7 @@ fn no_request_is_refused_because_of_a_handover_in_the_same_paste() {
     check_answers(&mut model, &["INCR k", "GET k", "INCR k", "GET k"].map(String::from));
     paste(&mut model, &["transfer S3", "INCR k"]);
     assert_eq!(collect_responses(&mut model).pop(), Some(Some(Response::Count(3))));
-    assert_eq!(model.run().frame.cluster.leader(), Some(ServerId(3)));
+    assert_eq!(model.run().timeline.frame().cluster.leader(), Some(ServerId(3)));
 }
 
 #[test]
@@ -172,14 +178,15 @@ fn check_answers_after_faults(model: &mut Model, lines: &[String]) {
     }
     while !model.run().stage.queue.is_empty() {
         assert!(
-            model.run().now < Time(20_000_000),
+            model.run().timeline.now() < Time(20_000_000),
             "a request waits for ever: {:?}",
             model.run().stage.queue
         );
         enter(model, "run 200ms");
     }
     enter(model, "run 1s");
-    let clients = model.run().frame.cluster.clients.values().filter(|client| client.id != ClientId(99));
+    let clients =
+        model.run().timeline.frame().cluster.clients.values().filter(|client| client.id != ClientId(99));
     let mut calls = Vec::from_iter(clients.flat_map(|client| client.closed.iter()));
     calls.sort_by_key(|call| call.invoked_in);
     assert_eq!(calls.len(), lines.len());
@@ -240,9 +247,9 @@ fn a_stuck_request_holds_others_up_only_at_its_server_and_a_named_client_only_fo
         (&["pause S3", "SET a 1 @S3", "SET a 2 @S3"], 0),
     ] {
         let mut model = steady_cluster();
-        let start = model.run().now;
+        let start = model.run().timeline.now();
         paste(&mut model, &[lines, &["SET b 1", "run 2s"]].concat());
-        let last = model.run().player.recording().acts.last().unwrap();
+        let last = model.run().timeline.player().recording().acts.last().unwrap();
         assert!(last.statement.to_string().ends_with("SET b 1 @S1"), "{lines:?}");
         assert_eq!(last.at.0 - start.0, millis * 1_000, "{lines:?}");
     }
@@ -262,7 +269,7 @@ fn every_pasted_change_runs_after_those_that_it_needs() {
     }
     let mut model = paused_cluster(5, true);
     paste(&mut model, &["remove leader", "remove leader", "remove leader", "run 3s"]);
-    assert_eq!(facts::configuration(&model.run().frame.cluster).unwrap().voters.len(), 2);
+    assert_eq!(facts::configuration(&model.run().timeline.frame().cluster).unwrap().voters.len(), 2);
 }
 
 #[test]

@@ -36,7 +36,8 @@ fn sample_run(last: &str) -> Model {
 #[test]
 fn difference_is_reported_once_with_a_link_to_the_original_release() {
     let (theirs, ours) = (sample_run("kill S2"), sample_run("kill S3"));
-    let mut model = open(as_other_version(&saved_run::write(ours.run()), theirs.run().player.origin().trail));
+    let mut model =
+        open(as_other_version(&saved_run::write(ours.run()), theirs.run().timeline.player().origin().trail));
     let notice = model.place.screen.notice.clone().unwrap();
     assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
     assert!(console_lines(&model).contains(&notice.text));
@@ -66,14 +67,14 @@ fn difference_is_reported_once_with_a_link_to_the_original_release() {
 #[test]
 fn run_that_plays_the_same_opens_without_a_notice() {
     let ours = sample_run("kill S3");
-    let text = as_other_version(&saved_run::write(ours.run()), ours.run().player.origin().trail);
+    let text = as_other_version(&saved_run::write(ours.run()), ours.run().timeline.player().origin().trail);
     assert_eq!(open(text).place.screen.notice, None);
 }
 
 #[test]
 fn each_branch_keeps_its_origin() {
     let mut model = sample_run("kill S3");
-    let before = Time(model.run().now.0 - 1_200_000);
+    let before = Time(model.run().timeline.now().0 - 1_200_000);
     update(&mut model, SeekAction::ToTime(before));
     run_command_line(&mut model, "SET y 1");
     let text = saved_run::write(model.run());
@@ -85,7 +86,7 @@ fn each_branch_keeps_its_origin() {
     let left =
         again.run().branches.all.iter().find(|branch| branch.id != again.run().branches.open).unwrap().id;
     update(&mut again, BranchAction::Open(left));
-    assert!(again.run().player.is_foreign());
+    assert!(again.run().timeline.player().is_foreign());
     assert_eq!(again.place.screen.notice, None, "it plays alike");
 }
 
@@ -95,15 +96,15 @@ fn the_warning_about_memory_outlasts_the_lines_that_took_it() {
     let (mut model, _) = with_a_leader();
     model
         .run_mut()
-        .player
+        .timeline
         .set_memory_limit(Bound { taken: || TAKEN.fetch_add(1, Ordering::Relaxed), most: 0 });
     let lines: String = (0..80).map(|number| format!("SET key{number} value\n")).collect();
     update(&mut model, Command::Typed(lines));
-    model.run_mut().playback.choose_speed(playback::REAL_TIME);
-    model.run_mut().playback.play();
+    model.run_mut().timeline.playback_mut().choose_speed(playback::REAL_TIME);
+    model.run_mut().timeline.playback_mut().play();
     for _ in 0..200 {
         update(&mut model, Msg::Frame(50_000.0));
     }
-    assert!(model.run().player.exceeds_memory_limit());
+    assert!(model.run().timeline.player().exceeds_memory_limit());
     assert!(model.place.screen.notice.as_ref().is_some_and(|notice| notice.text.contains("MB of memory")));
 }

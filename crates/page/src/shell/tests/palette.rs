@@ -49,15 +49,15 @@ fn the_names_of_figure_2_lead_to_their_rows_and_rules() {
 fn choosing_an_item_runs_it_and_closes_the_palette() {
     let (mut model, leader) = with_a_leader();
     run_first_match(&mut model, &format!("crash {leader}"));
-    assert!(model.run().frame.cluster.machines[&leader].host.is_none());
+    assert!(model.run().timeline.frame().cluster.machines[&leader].host.is_none());
     assert_eq!((model.place.screen.dialog, console_lines(&model)), (None, vec![format!("kill {leader}")]));
     run_first_match(&mut model, "break persist-vote");
-    assert!(!model.run().frame.cluster.rules.keep(Rule::PersistVote));
+    assert!(!model.run().timeline.frame().cluster.rules.keep(Rule::PersistVote));
     assert_eq!(open(&mut model, "persist-vote")[0], "Mend persist-vote");
     run_first_match(&mut model, "set prevote=on");
-    assert!(model.run().frame.cluster.settings.server.prevote);
+    assert!(model.run().timeline.frame().cluster.settings.server.prevote);
     run_first_match(&mut model, "speed real time");
-    assert_eq!(model.run().playback.slowdown(), 1);
+    assert_eq!(model.run().timeline.playback().slowdown(), 1);
     run_first_match(&mut model, "find run one-vote-a-term");
     assert!(model.services.search.is_running());
 }
@@ -99,7 +99,8 @@ fn palette_drafts_statements_and_shows_help() {
 
 /// Returns the terms of the servers that are up.
 fn terms(model: &Model) -> impl Iterator<Item = Term> {
-    let hosts = model.run().frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+    let hosts =
+        model.run().timeline.frame().cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     hosts.map(|host| host.server.current_term)
 }
 
@@ -107,19 +108,27 @@ fn terms(model: &Model) -> impl Iterator<Item = Term> {
 fn search_for_the_next_turning_point_is_bounded() {
     let (mut model, _) = with_a_leader();
     run_command_line(&mut model, "run 2s");
-    let (here, event) = (model.run().moment(), model.run().frame.event.as_ref().map(|event| event.id));
+    let (here, event) =
+        (model.run().timeline.moment(), model.run().timeline.frame().event.as_ref().map(|event| event.id));
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
-    assert_eq!(model.run().caption.told.text, "This is the last stop: nothing more changes by itself.");
-    assert_eq!((model.run().moment(), model.run().frame.event.as_ref().map(|event| event.id)), (here, event));
+    assert_eq!(
+        model.run().timeline.caption().told.text,
+        "This is the last stop: nothing more changes by itself."
+    );
+    assert_eq!(
+        (model.run().timeline.moment(), model.run().timeline.frame().event.as_ref().map(|event| event.id)),
+        (here, event)
+    );
     run_command_line(&mut model, "go next commit");
-    assert_eq!(model.run().caption.told.text, "No commit comes in the next 10 s.");
+    assert_eq!(model.run().timeline.caption().told.text, "No commit comes in the next 10 s.");
     run_command_line(&mut model, "c1: SET x 1");
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     assert!(
-        model.run().now > here.at && model.run().caption.told.text.contains("appends entry 2"),
+        model.run().timeline.now() > here.at
+            && model.run().timeline.caption().told.text.contains("appends entry 2"),
         "{}",
-        model.run().caption.told.text
+        model.run().timeline.caption().told.text
     );
 }
 
@@ -129,31 +138,41 @@ fn seeks_to_a_time_event_term_or_index() {
     for line in ["SET x 1".to_string(), "run 300ms".into(), format!("kill {leader}"), "run 2s".into()] {
         run_command_line(&mut model, &line);
     }
-    let (end, elected) = (model.run().now, terms(&model).max().unwrap());
+    let (end, elected) = (model.run().timeline.now(), terms(&model).max().unwrap());
     run_first_match(&mut model, "0.3 s");
-    assert_eq!(model.run().now, Time(300_000));
+    assert_eq!(model.run().timeline.now(), Time(300_000));
     run_first_match(&mut model, "event 12");
-    assert_eq!(model.run().frame.event.as_ref().map(|event| event.id.0), Some(12));
+    assert_eq!(model.run().timeline.frame().event.as_ref().map(|event| event.id.0), Some(12));
     run_first_match(&mut model, "index 2");
     let committed = |model: &Model| {
-        let hosts = model.run().frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+        let hosts = model
+            .run()
+            .timeline
+            .frame()
+            .cluster
+            .machines
+            .values()
+            .filter_map(|machine| machine.host.as_ref());
         hosts.map(|host| host.server.commit_index.0).max()
     };
     assert_eq!(committed(&model), Some(2));
     run_first_match(&mut model, &format!("term {}", elected.0));
-    assert!(model.run().frame.cluster.leader().is_some_and(|new| new != leader) && model.run().now < end);
-    let here = model.run().now;
+    assert!(
+        model.run().timeline.frame().cluster.leader().is_some_and(|new| new != leader)
+            && model.run().timeline.now() < end
+    );
+    let here = model.run().timeline.now();
     run_first_match(&mut model, "term 99");
-    let shown = model.run().caption.told.text.as_str();
-    assert_eq!((model.run().now, shown), (here, "No server was in term 99 so far."));
+    let shown = model.run().timeline.caption().told.text.as_str();
+    assert_eq!((model.run().timeline.now(), shown), (here, "No server was in term 99 so far."));
     // Term 2 had no leader, so this seeks to its start.
     run_first_match(&mut model, "term 2");
-    assert!(elected > Term(2) && terms(&model).max() == Some(Term(2)) && model.run().now < here);
-    let here = model.run().now;
+    assert!(elected > Term(2) && terms(&model).max() == Some(Term(2)) && model.run().timeline.now() < here);
+    let here = model.run().timeline.now();
     run_first_match(&mut model, "event 999999");
-    assert_eq!(model.run().now, here);
+    assert_eq!(model.run().timeline.now(), here);
     run_first_match(&mut model, "99 s");
-    assert_eq!(model.run().now, end, "no farther than it went");
+    assert_eq!(model.run().timeline.now(), end, "no farther than it went");
 }
 
 #[test]
@@ -180,16 +199,16 @@ fn the_caption_names_a_preset_and_counts_other_long_lists_of_settings() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "preset flaky");
     assert_eq!(
-        model.run().caption.told.text,
+        model.run().timeline.caption().told.text,
         "From now on, the cluster has the settings of the preset “Flaky”."
     );
     let card = guide::advise(&model.run_page()).and_then(|(_, card)| card).unwrap();
-    assert_eq!(card.text.to_string(), model.run().caption.told.text);
+    assert_eq!(card.text.to_string(), model.run().timeline.caption().told.text);
     let almost_flaky = PRESETS[3].set.replace("loss=10%", "loss=11%");
     run_command_line(&mut model, &almost_flaky);
-    assert_eq!(model.run().caption.told.text, "From now on, 8 settings have new values.");
+    assert_eq!(model.run().timeline.caption().told.text, "From now on, 8 settings have new values.");
     run_command_line(&mut model, "set prevote=on loss=1%");
-    assert_eq!(model.run().caption.told.text, "From now on prevote=on and loss=1%.");
+    assert_eq!(model.run().timeline.caption().told.text, "From now on prevote=on and loss=1%.");
 }
 
 #[test]
@@ -201,8 +220,8 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     let shown = |kind: &str| model.place.screen.palette.shown.iter().any(|item| item.name.starts_with(kind));
     assert!(shown("Lesson: "), "the list is asked for, and taken up when it comes");
     run_first_match(&mut model, "preset flaky");
-    assert_eq!(model.run().frame.cluster.settings.link.loss.0, 100_000);
-    let end = model.run().now;
+    assert_eq!(model.run().timeline.frame().cluster.settings.link.loss.0, 100_000);
+    let end = model.run().timeline.now();
     run_command_line(&mut model, "run 500ms");
     update(&mut model, SeekAction::ToTime(end));
     run_command_line(&mut model, &format!("kill {leader}"));
@@ -216,7 +235,7 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     run_first_match(&mut model, "situation figure 7");
     assert_eq!(model.run().name, "Figure 7");
     run_first_match(&mut model, "new run with 25 servers");
-    assert_eq!(model.run().frame.cluster.machines.len(), 25);
+    assert_eq!(model.run().timeline.frame().cluster.machines.len(), 25);
 }
 
 #[test]
@@ -224,7 +243,10 @@ fn palette_cuts_and_heals_links_and_exports() {
     let (mut model, _) = with_a_leader();
     let (s1, s2) = (ServerId(1).into(), ServerId(2).into());
     let cut = |model: &Model| {
-        (model.run().frame.cluster.network.is_cut(s1, s2), model.run().frame.cluster.network.is_cut(s2, s1))
+        (
+            model.run().timeline.frame().cluster.network.is_cut(s1, s2),
+            model.run().timeline.frame().cluster.network.is_cut(s2, s1),
+        )
     };
     run_first_match(&mut model, "cut S1 – S2");
     assert_eq!(cut(&model), (true, true));

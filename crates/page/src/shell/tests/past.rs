@@ -14,7 +14,7 @@ use crate::words::join_sentences;
 
 /// Returns the answer to the run's first change of members or handover.
 fn read_answer(model: &Model) -> String {
-    let cluster = &model.run().frame.cluster;
+    let cluster = &model.run().timeline.frame().cluster;
     let answer = Answer::of_change(cluster, facts::recent_changes(cluster).last().unwrap());
     join_sentences(answer.result.iter().chain(&answer.detail))
 }
@@ -38,7 +38,7 @@ fn a_change_keeps_the_reason_that_it_had() {
 #[test]
 fn a_server_whose_entry_a_later_leader_commits_has_joined_and_can_be_promoted() {
     let find_offer = |model: &Model| {
-        let cluster = &model.run().frame.cluster;
+        let cluster = &model.run().timeline.frame().cluster;
         offer_promotion(cluster, facts::recent_changes(cluster).last().unwrap()).map(|it| it.1.to_string())
     };
     let mut model = after(3, "add S4; run 10ms; kill S1");
@@ -59,9 +59,9 @@ fn a_second_stale_read_of_one_key_is_red_again() {
         run_lines(&mut model, &format!("c{value}: GET x @S1; run 1s"));
         let Alarm::Since(since) = Alarm::of(&model.run_page()) else { panic!("read {value} isn't red") };
         let line = harm::list_sentences(
-            &model.run().frame.cluster,
-            &model.run().frame.violations,
-            model.run().player.events(),
+            &model.run().timeline.frame().cluster,
+            &model.run().timeline.frame().violations,
+            model.run().timeline.player().events(),
             since,
         );
         assert!(line[0].starts_with(&format!("Client c{value} got a wrong answer")), "{line:?}");
@@ -71,7 +71,7 @@ fn a_second_stale_read_of_one_key_is_red_again() {
 
 #[test]
 fn the_headline_gives_no_old_news_as_the_cause_of_an_election() {
-    let headline = |lines: &str| story::narrate(&after(5, lines).run().frame.cluster).headline;
+    let headline = |lines: &str| story::narrate(&after(5, lines).run().timeline.frame().cluster).headline;
     assert_eq!(headline("remove S5; run 100ms; kill S5"), "S1 leads. S5 has left the cluster.");
     assert!(!headline("remove S5; run 100ms; kill S5; kill S1; timeout S2; run 200ms").contains("S5"));
     assert!(!headline("kill S5; run 1s; timeout S2; run 20ms").contains("S5"));
@@ -83,10 +83,10 @@ fn removed_servers_are_neither_members_nor_cut_off() {
         5,
         "remove S2; run 100ms; kill S2; partition S1 S3 | S4 S5; heal S1 - S4; heal S1 - S5; heal S3 - S4; heal S3 - S5",
     );
-    let cluster = &model.run().frame.cluster;
+    let cluster = &model.run().timeline.frame().cluster;
     assert_eq!(
         story::narrate(cluster).verdict,
-        story::narrate(&after(4, "run 1ms").run().frame.cluster).verdict
+        story::narrate(&after(4, "run 1ms").run().timeline.frame().cluster).verdict
     );
     let error = command::parse(cluster, "kill S7").unwrap_err().message();
     assert!(error.contains("this cluster has S1, S3…S5"), "{error}");
@@ -98,12 +98,14 @@ fn a_vote_that_is_refused_for_its_term_names_the_event_that_brought_the_newer_te
         3,
         "set timers=off; partition S1 | S2 | S3; timeout S2; timeout S2; run 50ms; heal; timeout S3; run 50ms",
     );
-    let events = model.run().player.events();
+    let events = model.run().timeline.player().events();
     let is_refusal =
         |(_, note): (ServerId, &Note)| matches!(note, Note::VoteDenied { why: Denial::StaleTerm, .. });
     let refusal = events.iter().find(|event| event.notes().any(is_refusal)).unwrap();
-    let ground =
-        &why::why(&model.run().frame.cluster, events, Subject::Event(refusal.id)).unwrap().parts[0].text;
+    let ground = &why::why(&model.run().timeline.frame().cluster, events, Subject::Event(refusal.id))
+        .unwrap()
+        .parts[0]
+        .text;
     assert!(ground.contains("S2") && ground.contains("term 3"), "{ground}");
 }
 

@@ -76,7 +76,7 @@ fn a_clicker_reaches_every_question_and_then_plays_a_run() {
         assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
         update(&mut model, Action::GoToStop(Direction::Onward));
     }
-    assert!(!model.page().shows_puzzles() && model.run().playback.playing);
+    assert!(!model.page().shows_puzzles() && model.run().timeline.playback().playing);
     for _ in 0..20 {
         if !model.page().shows_puzzles() {
             assert_eq!(model.open_lesson().error, None);
@@ -102,7 +102,7 @@ fn going_back_from_a_run_keeps_the_guess() {
     update(&mut model, TimeAction::PlayOrPause);
     assert!(model.activity().run().is_none(), "Play doesn't leave the puzzle");
     update(&mut model, Msg::linked(String::new()));
-    assert!(model.page().puzzles().is_none() && model.run().playback.playing);
+    assert!(model.page().puzzles().is_none() && model.run().timeline.playback().playing);
 }
 
 #[test]

@@ -35,13 +35,14 @@ fn play<T: PartialEq>(model: &mut Model, frames: u32, mut part: impl FnMut(&Mode
 #[test]
 fn texts_change_ten_times_a_second_and_less_often_on_a_slow_device() {
     let mut model = under_load();
-    assert!(play(&mut model, 60, |model| model.run().frame.cluster.now) > 40);
+    assert!(play(&mut model, 60, |model| model.run().timeline.frame().cluster.now) > 40);
     for (frames, expected) in [(60, 8..=10), (50, 4..=7), (20, 2..=3)] {
-        let updates = play(&mut model, frames, |model| model.run().throttled_frame.frame.cluster.now);
+        let updates =
+            play(&mut model, frames, |model| model.run().timeline.throttled_frame().frame.cluster.now);
         assert!(expected.contains(&updates), "{updates} updates in {frames} frames");
     }
     update(&mut model, TimeAction::PlayOrPause);
-    assert!(Rc::ptr_eq(&model.run().throttled_frame.frame, &model.run().frame));
+    assert!(Rc::ptr_eq(&model.run().timeline.throttled_frame().frame, model.run().timeline.frame()));
 }
 
 #[test]
@@ -59,21 +60,21 @@ fn the_history_is_drawn_with_the_texts_and_scrolls_between_them_unless_the_devic
 fn the_ring_lags_only_while_nothing_but_its_canvas_changes() {
     let mut model = under_load();
     let count_drawings = |model: &mut Model| {
-        let mut ring = RingFrame::of(&model.run_page());
+        let mut ring = RingFrame::of(&model.run().timeline, model.surface.revision);
         play(model, 60, |model| {
-            if !ring.may_stay(&model.run_page()) {
-                ring = RingFrame::of(&model.run_page());
+            if !ring.may_stay(&model.run().timeline, model.surface.revision) {
+                ring = RingFrame::of(&model.run().timeline, model.surface.revision);
             }
-            assert_eq!(ring.frame.cluster.leader(), model.run().frame.cluster.leader());
-            assert_eq!(ring.lost, model.run().lost);
+            assert_eq!(ring.frame.cluster.leader(), model.run().timeline.frame().cluster.leader());
+            assert_eq!(&ring.lost, model.run().timeline.lost());
             ring.now
         })
     };
     assert!((8..=10).contains(&count_drawings(&mut model)));
-    let leader = model.run().frame.cluster.leader().unwrap();
+    let leader = model.run().timeline.frame().cluster.leader().unwrap();
     assert!(run_command_line(&mut model, &format!("crash {leader}")));
     count_drawings(&mut model);
-    assert!(model.run().frame.cluster.leader().is_some_and(|next| next != leader));
+    assert!(model.run().timeline.frame().cluster.leader().is_some_and(|next| next != leader));
     assert!(run_command_line(&mut model, "set latency=60ms"));
     assert!(count_drawings(&mut model) > 50, "slow messages are elements");
     for line in ["load c1 off", "set latency=5ms timers=off", "run 2s"] {
@@ -89,6 +90,6 @@ fn in_slow_motion_a_load_changes_the_texts_at_most_four_times_a_second() {
     let mut model = under_load();
     update(&mut model, TimeAction::Slower);
     play(&mut model, 60, |_| ());
-    let updates = play(&mut model, 60, |model| model.run().throttled_frame.frame.cluster.now);
+    let updates = play(&mut model, 60, |model| model.run().timeline.throttled_frame().frame.cluster.now);
     assert!((3..=4).contains(&updates), "{updates} updates");
 }

@@ -32,7 +32,7 @@ fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
     assert!(text.contains("# Modified Raft without persist-vote\n"));
     assert_eq!(
         saved_run::read(&text).map(|kept| kept.open.recording),
-        Ok(model.run().player.recording().clone())
+        Ok(model.run().timeline.player().recording().clone())
     );
 }
 
@@ -43,7 +43,7 @@ fn model_and_saved_text() -> (Model, String) {
         run_command_line(&mut model, &line);
     }
     update(&mut model, TimeAction::Speed(4));
-    let before = Time(model.run().now.0 - 40_000);
+    let before = Time(model.run().timeline.now().0 - 40_000);
     update(&mut model, SeekAction::ToTime(before));
     let text = saved_run::write(model.run());
     (model, text)
@@ -58,13 +58,16 @@ fn saved_run_reopens_at_the_same_position() {
         ..StartupInput::default()
     };
     let mut again = page_fixture::in_new_tab(remembered);
-    assert_eq!(again.run().player.recording(), model.run().player.recording());
-    assert_eq!((again.run().now, again.run().latest), (model.run().now, model.run().latest));
-    assert_eq!(again.run().frame.event, model.run().frame.event);
-    assert_eq!((again.run().name.as_str(), again.run().playback.stop), ("Mine", 4));
-    assert!(!again.run().playback.playing);
+    assert_eq!(again.run().timeline.player().recording(), model.run().timeline.player().recording());
+    assert_eq!(
+        (again.run().timeline.now(), again.run().timeline.latest()),
+        (model.run().timeline.now(), model.run().timeline.latest())
+    );
+    assert_eq!(again.run().timeline.frame().event, model.run().timeline.frame().event);
+    assert_eq!((again.run().name.as_str(), again.run().timeline.playback().stop), ("Mine", 4));
+    assert!(!again.run().timeline.playback().playing);
     update(&mut again, SeekAction::Latest);
-    assert_eq!(again.run().frame.cluster.settings.link.loss.0, 50_000);
+    assert_eq!(again.run().timeline.frame().cluster.settings.link.loss.0, 50_000);
 }
 
 #[test]
@@ -117,8 +120,8 @@ fn opening_a_script_runs_its_lines() {
     let mut model = new_model();
     let text = "cluster 3\nset reads=log\ngiven S1 term=1 log=1\ntimeout S1\nrun 100ms\nexpect leader S1\n";
     change(&mut model, OpenAction::Text { name: "story".into(), text: Ok(text.into()) });
-    assert_eq!(model.run().frame.cluster.machines.len(), 3);
-    assert_eq!(model.run().player.recording().setup.given.len(), 1);
+    assert_eq!(model.run().timeline.frame().cluster.machines.len(), 3);
+    assert_eq!(model.run().timeline.player().recording().setup.given.len(), 1);
     assert_eq!(
         console_lines(&model).last().map(String::as_str),
         Some("holds"),
@@ -126,18 +129,18 @@ fn opening_a_script_runs_its_lines() {
         console_lines(&model)
     );
     assert_eq!(model.run().name, "story");
-    let end = model.run().now;
+    let end = model.run().timeline.now();
 
     let mut model = super::script_runner::opened_before_first_line(text);
     let next = |model: &Model| model.run().script.as_ref().unwrap().next().cloned();
-    assert_eq!((next(&model), model.run().now), (Some((4, "timeout S1".into())), Time(0)));
+    assert_eq!((next(&model), model.run().timeline.now()), (Some((4, "timeout S1".into())), Time(0)));
     assert_eq!(statements(&model), [""; 0]);
     update(&mut model, ScriptAction::Next);
     assert_eq!(next(&model), Some((5, "run 100ms".into())));
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert_eq!(model.run().now, Time(100_000), "the clicker runs a line too");
+    assert_eq!(model.run().timeline.now(), Time(100_000), "the clicker runs a line too");
     update(&mut model, ScriptAction::Rest);
-    assert_eq!((next(&model), model.run().now), (None, end));
+    assert_eq!((next(&model), model.run().timeline.now()), (None, end));
     update(&mut model, ScriptAction::Close);
     assert_eq!(model.run().script, None);
 }
@@ -146,7 +149,7 @@ fn opening_a_script_runs_its_lines() {
 fn unsaved_run_cannot_be_closed() {
     let (mut model, text) = model_and_saved_text();
     model.report_saving(Some("It does not fit."));
-    assert_eq!(model.run().caption.told.text, "Refused: It does not fit.");
+    assert_eq!(model.run().timeline.caption().told.text, "Refused: It does not fit.");
     let before = saved_run::write(model.run());
     for leaving in [
         OpenAction::New,
@@ -166,7 +169,7 @@ fn unsaved_run_cannot_be_closed() {
     );
     let name = model.run().name.clone();
     change(&mut model, RunsAction::Delete(name));
-    assert!(model.run().player.recording().acts.is_empty());
+    assert!(model.run().timeline.player().recording().acts.is_empty());
 }
 
 #[test]

@@ -20,14 +20,14 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
         let mut model = page_fixture::at_address(&scenario.fragment());
         assert!(of_notes(&model.run_page()).1.starts_with("Coming up: "), "{}", scenario.id);
         watch(&mut model, 3);
-        assert_eq!(model.run().now, Time(0), "{}: its summary is being read", scenario.id);
+        assert_eq!(model.run().timeline.now(), Time(0), "{}: its summary is being read", scenario.id);
         for number in 1..=slide(model.run()).count {
             if number > 1 {
                 update(&mut model, TimeAction::PlayOrPause);
             }
             watch(&mut model, MAX_STEP_SECONDS);
             assert_eq!(
-                (slide(model.run()).number, model.run().playback.playing),
+                (slide(model.run()).number, model.run().timeline.playback().playing),
                 (number, false),
                 "{}",
                 scenario.id
@@ -49,7 +49,7 @@ fn the_back_button_returns_to_the_run_before() {
     assert_eq!(model.page().unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
     update(&mut model, Msg::linked(String::new()));
     assert_eq!((statements(&model), model.run().name.as_str()), (vec!["kill S1".into()], "Run 1"));
-    assert_eq!((model.page().unmodified_scenario(), model.run().playback.slowdown()), (None, 100));
+    assert_eq!((model.page().unmodified_scenario(), model.run().timeline.playback().slowdown()), (None, 100));
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn an_unknown_scenario_is_named() {
 #[test]
 fn without_notes_the_clicker_goes_to_turning_points() {
     let mut model = new_model();
-    model.run_mut().playback.reduced_motion = true;
+    model.run_mut().timeline.playback_mut().reduced_motion = true;
     // A timeout, the requests in flight, the first vote, and the vote that makes a majority.
     let leaders = [(); 4].map(|()| {
         update(&mut model, Action::GoToStop(Direction::Onward));
@@ -92,19 +92,19 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::base::direction::Direction;
     use crate::features::guide;
     let mut model = page_fixture::at_address("#scenario=figure-8");
-    model.run_mut().playback.reduced_motion = true;
+    model.run_mut().timeline.playback_mut().reduced_motion = true;
     for _ in 0..5 {
         update(&mut model, Action::GoToStop(Direction::Onward));
     }
     let (step, next) =
-        (slide(model.run()), story::next(&model.run().frame.cluster, &model.run().guide.tried));
+        (slide(model.run()), story::next(&model.run().timeline.frame().cluster, &model.run().guide.tried));
     update(&mut model, Command::Button(Button::Start));
     assert!(guide::card(&model.run_page(), &next).is_some());
     update(&mut model, SeekAction::Step(Direction::Back));
     assert_eq!(guide::card(&model.run_page(), &next), None);
     let way_back = heading::of(&model.page()).unwrap().stops.leave.msg.unwrap();
     update(&mut model, way_back);
-    assert_eq!((slide(model.run()), model.run().playback.playing), (step, false));
+    assert_eq!((slide(model.run()), model.run().timeline.playback().playing), (step, false));
     assert!(model.page().unmodified_scenario().is_some());
 }
 
@@ -114,8 +114,8 @@ fn the_previous_turning_point_turns_the_clock_back_to_the_latest_event() {
     let mut model = page_fixture::at_address(
         "#script=cluster%203%0Aset%20timers=off%0Arun%2010ms%0Akill%20S1%0Arun%2050ms",
     );
-    model.run_mut().go_to_latest();
-    assert_eq!(model.run().now, Time(60_000));
+    model.run_mut().timeline.go_to_latest();
+    assert_eq!(model.run().timeline.now(), Time(60_000));
     update(&mut model, Action::GoToStop(Direction::Back));
-    assert_eq!(model.run().now, Time(10_000));
+    assert_eq!(model.run().timeline.now(), Time(10_000));
 }

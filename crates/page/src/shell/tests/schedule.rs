@@ -33,7 +33,7 @@ fn list_chips(model: &Model) -> Vec<String> {
 }
 
 fn is_damaged(model: &Model) -> bool {
-    let cluster = &model.run().frame.cluster;
+    let cluster = &model.run().timeline.frame().cluster;
     cluster.network.any_cut() || cluster.machines.values().any(|machine| machine.host.is_none())
 }
 
@@ -41,12 +41,12 @@ fn is_damaged(model: &Model) -> bool {
 fn one_press_brings_a_load_and_a_fault_within_seconds_and_another_mends_it() {
     for has_reduced_motion in [false, true] {
         let (mut model, _) = with_a_leader();
-        model.with_run(|run, _, _| run.playback.reduced_motion = has_reduced_motion);
+        model.with_run(|run, _, _| run.timeline.playback_mut().reduced_motion = has_reduced_motion);
         press(&mut model, "Random faults", "Crashes and splits");
         assert_eq!(list_chips(&model), ["Random faults"]);
         assert!(model.place.screen.open.has(Pane::Chart));
         watch(&mut model, 2);
-        assert!(is_damaged(&model) && model.run().frame.cluster.clients.len() == 3);
+        assert!(is_damaged(&model) && model.run().timeline.frame().cluster.clients.len() == 3);
         press(&mut model, "Random faults", "Off");
         assert!(!is_damaged(&model) && list_chips(&model).is_empty());
     }
@@ -60,8 +60,11 @@ fn with_a_rule_off_random_faults_stop_at_the_first_harm() {
     watch(&mut model, 10);
     assert!(!model.place.screen.open.has(Pane::Chart));
     let run = model.run();
-    let harm = run.frame.violations.first().expect("a minority has elected a leader").event;
-    assert!(!run.playback.playing && run.frame.event.as_ref().is_some_and(|event| event.id == harm));
+    let harm = run.timeline.frame().violations.first().expect("a minority has elected a leader").event;
+    assert!(
+        !run.timeline.playback().playing
+            && run.timeline.frame().event.as_ref().is_some_and(|event| event.id == harm)
+    );
 }
 
 #[test]
@@ -86,7 +89,7 @@ fn one_press_compares_the_two_rolling_restarts() {
     let (mut model, _) = with_a_leader();
     assert!(!model.page().offers_chart());
     press(&mut model, "Rolling restart", "Compare both");
-    while model.run().job.is_some() {
+    while model.run().timeline.job().is_some() {
         watch(&mut model, 1);
     }
     let both = model.run().run_comparison.as_ref().unwrap();
@@ -102,7 +105,7 @@ fn one_press_compares_the_two_rolling_restarts() {
 #[test]
 fn a_fault_that_begins_a_branch_names_it_and_brings_the_chart_into_the_time_bar() {
     let (mut model, _) = with_a_leader();
-    let start = model.run().now;
+    let start = model.run().timeline.now();
     update(&mut model, Command::Typed("SET x 1".into()));
     update(&mut model, Command::Typed("run 1s".into()));
     update(&mut model, Command::Typed("SET x 2".into()));
@@ -130,7 +133,7 @@ fn like_etcd_is_one_change_that_says_what_differs() {
     assert_eq!(list_chips(&model), ["Like etcd"]);
     assert!(answers::latest(&model.run_page())[0].detail.contains("sessions stay on"));
     press(&mut model, "Timeouts and options", "Normal");
-    assert_eq!(model.run().frame.cluster.settings, Default::default());
+    assert_eq!(model.run().timeline.frame().cluster.settings, Default::default());
 }
 
 #[test]
@@ -179,7 +182,7 @@ fn our_own_loads_miss_nothing_in_a_healthy_cluster() {
         let (mut model, _) = with_a_leader();
         update(&mut model, Command::Typed(settings.into()));
         press(&mut model, "Automatic clients", "On");
-        scripts.push(model.run().player.recording().to_script(model.run().now));
+        scripts.push(model.run().timeline.player().recording().to_script(model.run().timeline.now()));
     }
     for script in scripts.iter().filter(|script| script.contains("load c")) {
         assert_eq!(count_missed_turns(&Recording::of_text(script).unwrap().0), 0, "{script}");

@@ -63,9 +63,14 @@ fn run_in_library(text: &str) -> Outcome {
 }
 
 fn read_outcome(model: &Model, failures: Option<String>) -> Outcome {
-    let mut player = model.run().player.clone();
-    player.seek(model.run().latest);
-    (player.recording().clone(), model.run().latest, failures, player.checked().witness.violations().len())
+    let mut player = model.run().timeline.player().clone();
+    player.seek(model.run().timeline.latest());
+    (
+        player.recording().clone(),
+        model.run().timeline.latest(),
+        failures,
+        player.checked().witness.violations().len(),
+    )
 }
 
 /// Checks a script with one case as a file, stopped before its first line, and as a link.
@@ -86,7 +91,7 @@ fn check_everywhere(text: &str) -> Outcome {
         update(&mut file, ScriptAction::Rest);
     }
     // A link's work is limited.
-    if text.len() < 64 << 10 && file.run().player.timeline().last().0 < 100_000 {
+    if text.len() < 64 << 10 && file.run().timeline.player().timeline().last().0 < 100_000 {
         let mut link = new_model();
         update(&mut link, Msg::linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
         assert!(
@@ -190,14 +195,17 @@ fn a_file_with_captions_is_a_story_and_can_be_stepped_through() {
     let model = opened(text);
     assert_eq!(model.page().layout().narrator, Some(Narrator::Notes));
     assert_eq!(
-        (notes::slide(model.run()).text.as_deref(), model.run().now),
+        (notes::slide(model.run()).text.as_deref(), model.run().timeline.now()),
         (Some("First we wait"), Time(400_000))
     );
     let mut model = opened_before_first_line(text);
-    assert_eq!((model.page().layout().narrator, model.run().latest), (Some(Narrator::Script), Time(0)));
+    assert_eq!(
+        (model.page().layout().narrator, model.run().timeline.latest()),
+        (Some(Narrator::Script), Time(0))
+    );
     for executed in [0, 1, 2, 2, 2, 2, 3] {
         update(&mut model, Action::GoToStop(Direction::Onward));
-        assert_eq!(model.run().player.executed_statement_count(), executed);
+        assert_eq!(model.run().timeline.player().executed_statement_count(), executed);
         // A reload keeps only the lines and their count.
         model.run_mut().script_progress = Default::default();
     }
@@ -212,7 +220,7 @@ proptest::proptest! {
         for (kind, percent) in moves {
             let msg = match kind {
                 0..=2 => Action::Script(ScriptAction::Next),
-                3 => Action::Seek(SeekAction::ToTime(Time(model.run().latest.0 * percent / 100))),
+                3 => Action::Seek(SeekAction::ToTime(Time(model.run().timeline.latest().0 * percent / 100))),
                 4 => Action::Command(Command::Scripted(["heal", "run 30ms"][percent as usize % 2].into())),
                 5 => Action::Branch(BranchAction::Open(percent as u32 % 2)),
                 _ => Action::Script(ScriptAction::Stop),
@@ -220,7 +228,7 @@ proptest::proptest! {
             update(&mut model, msg);
         }
         update(&mut model, ScriptAction::Rest);
-        let runs = model.run().branches.all.iter().map(|branch| &*branch.run).chain([model.run().player.recording()]);
+        let runs = model.run().branches.all.iter().map(|branch| &*branch.run).chain([model.run().timeline.player().recording()]);
         let mut recorded = std::collections::BTreeSet::new();
         for run in runs {
             let writes = run.acts.iter().map(|act| act.statement.to_string()).filter(|it| it.starts_with("INCR"));

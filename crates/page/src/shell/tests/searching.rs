@@ -67,8 +67,11 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     assert!(text.starts_with("Found in 100 runs: 2 events without “a majority elects”."), "{text}");
     assert!(model.effects.contains(&Effect::EndSearch));
     assert_eq!(model.run().name, "Without “a majority elects”");
-    assert!(!model.run().playback.playing && model.run().frame.violations.is_empty());
-    assert!(!model.run().frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
+    assert!(!model.run().timeline.playback().playing && model.run().timeline.frame().violations.is_empty());
+    assert!(
+        !model.run().timeline.frame().cluster.rules.keep(Rule::MajorityElects),
+        "it is marked as modified Raft"
+    );
     assert_eq!((notes::slide(model.run()).number, model.place.screen.tool()), (1, None));
     let mut reopened = new_model();
     // The story was written in another language than the one in which it is read.
@@ -88,7 +91,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     }
     assert!(
         notes::slide(model.run()).text.unwrap().starts_with("The write SET x 2 is lost")
-            && !model.run().frame.violations.is_empty()
+            && !model.run().timeline.frame().violations.is_empty()
     );
     assert!(faults::list(&model.run_page()).is_empty(), "the story hides the search's settings");
     update(&mut model, Command::Scripted("kill S3".into()));
@@ -112,14 +115,14 @@ fn an_empty_search_result_is_not_reported_as_proof() {
 #[test]
 fn a_worker_that_fails_changes_nothing() {
     let (mut model, _) = with_a_leader();
-    let before = model.run().player.recording().clone();
+    let before = model.run().timeline.player().recording().clone();
     step(&mut model, SearchAction::Begin(Rule::PersistVote));
     step(&mut model, Reply::Search(None));
     assert_eq!(
         model.services.search.describe(),
         "The search stopped unexpectedly. Your cluster is unaffected."
     );
-    assert_eq!(model.run().player.recording(), &before);
+    assert_eq!(model.run().timeline.player().recording(), &before);
 }
 
 #[test]

@@ -53,7 +53,7 @@ impl Page {
     fn headline(&self) -> String {
         match shows_headline(&self.model.run_page()) {
             true => write_headline(&self.model.run_page(), &alarm::narrate(&self.model.run_page())),
-            false => self.model.run().throttled_frame.told.text.clone(),
+            false => self.model.run().timeline.throttled_frame().told.text.clone(),
         }
     }
 
@@ -150,8 +150,9 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
     let mut page = Page::new();
     page.enter(TWO_LEADERS);
     page.enter("GET y; run 100ms");
-    let verdict = |page: &Page| Data::of(&page.model.run().frame.cluster, true, &Sight::default()).verdict;
-    assert!(lost_entries(&page.model.run().frame.cluster).is_empty());
+    let verdict =
+        |page: &Page| Data::of(&page.model.run().timeline.frame().cluster, true, &Sight::default()).verdict;
+    assert!(lost_entries(&page.model.run().timeline.frame().cluster).is_empty());
     let said = page.read();
     assert_eq!(
         said.matches("Two leaders have saved different entries: S1 has x = Ann, but").count(),
@@ -162,7 +163,7 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
     assert!(!(said + &verdict(&page)).contains("lost"));
 
     page.enter("heal; beat S3; run 500ms");
-    assert_eq!(lost_entries(&page.model.run().frame.cluster).len(), 1);
+    assert_eq!(lost_entries(&page.model.run().timeline.frame().cluster).len(), 1);
     assert_eq!(page.read().matches("x = Ann was saved, and then lost.").count(), 1, "{}", page.read());
 
     page.enter("mend majority-commits; set timers=on; SET x Cy; run 300ms; snapshot S3; kill S3; run 1s; start S3; isolate S2; run 1s");
@@ -175,7 +176,8 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
 fn only_servers_that_have_a_write_are_said_to_have_it_to_apply() {
     let mut page = Page::new();
     page.enter("cut S1 -> S5; SET a 1; run until S1 holds a=1");
-    let verdict = |page: &Page| Data::of(&page.model.run().frame.cluster, false, &Sight::default()).verdict;
+    let verdict =
+        |page: &Page| Data::of(&page.model.run().timeline.frame().cluster, false, &Sight::default()).verdict;
     assert_eq!(verdict(&page), "S5 is one write behind; 3 servers have yet to apply");
     page.enter("heal; run 300ms; SET a 2; run until S1 holds a=2");
     assert_eq!(verdict(&page), "4 servers have one write to apply");

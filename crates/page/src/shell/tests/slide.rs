@@ -87,7 +87,7 @@ fn a_what_if_and_a_small_window_have_no_slide() {
 #[test]
 fn a_question_promises_no_keys_that_its_answer_loses() {
     let mut model = present_step("09-election-restriction", "without-the-rule");
-    assert!(is_data_empty(&model.run().frame.cluster, model.page().is_asking()));
+    assert!(is_data_empty(&model.run().timeline.frame().cluster, model.page().is_asking()));
     learn(&mut model, LessonAction::Answer(None));
     learn(&mut model, LessonAction::Skip);
     assert_eq!(subject(&model), Some(Logs));

@@ -53,10 +53,16 @@ fn a_run_opens_with_its_branches() {
             .map(|branch| (branch.name.as_str(), branch.run.acts.len()))
             .collect();
         assert_eq!(found, [("Main", 6), ("remove S5", 8), ("set sessions=off", 5)]);
-        assert_eq!((model.run().branches.name(), model.run().latest), ("set sessions=off", Time(latest)));
+        assert_eq!(
+            (model.run().branches.name(), model.run().timeline.latest()),
+            ("set sessions=off", Time(latest))
+        );
         let main = model.run().branches.all[0].id;
         update(&mut model, BranchAction::Open(main));
-        assert_eq!((model.run().player.recording().acts.len(), model.run().latest), (6, Time(4_800_000)));
+        assert_eq!(
+            (model.run().timeline.player().recording().acts.len(), model.run().timeline.latest()),
+            (6, Time(4_800_000))
+        );
     }
 }
 
@@ -65,8 +71,11 @@ fn the_run_that_was_left_open_is_open_again() {
     let (name, text) = (stored_item("open"), stored_item("run.Run 1"));
     let model =
         page_fixture::in_new_tab(StartupInput { left_open: Some((name, text)), ..StartupInput::default() });
-    assert_eq!((model.run().name.as_str(), model.run().player.recording().acts.len()), ("Run 1", 5));
-    assert_eq!(open("Leases", stored_item("run.Leases")).run().player.recording().acts.len(), 8);
+    assert_eq!(
+        (model.run().name.as_str(), model.run().timeline.player().recording().acts.len()),
+        ("Run 1", 5)
+    );
+    assert_eq!(open("Leases", stored_item("run.Leases")).run().timeline.player().recording().acts.len(), 8);
 }
 
 #[test]
@@ -76,9 +85,9 @@ fn links_open_in_the_page() {
         let fragment = text.lines().next().unwrap().trim_start_matches("# Link ").to_owned();
         let link = Link::decode(&fragment).unwrap();
         let model = page_fixture::at_address(&fragment);
-        assert_eq!(*model.run().player.recording(), link.run.open.recording, "{name}");
+        assert_eq!(*model.run().timeline.player().recording(), link.run.open.recording, "{name}");
         assert_eq!(
-            (model.run().now, model.run().latest, model.visitor.locks),
+            (model.run().timeline.now(), model.run().timeline.latest(), model.visitor.locks),
             (link.run.open.now.at, link.run.open.end, link.options.locks)
         );
     }

@@ -18,7 +18,7 @@ use crate::story::Action as Button;
 pub(super) fn settled() -> Model {
     let mut model = new_model();
     update(&mut model, Action::Escape);
-    play_until(&mut model, |model| model.run().frame.cluster.highest_applied().0 > 0);
+    play_until(&mut model, |model| model.run().timeline.frame().cluster.highest_applied().0 > 0);
     model
 }
 
@@ -126,7 +126,7 @@ fn help_opens_on_the_stage_and_escape_closes_it() {
 fn an_answer_comes_in_about_five_seconds_after_the_old_leader_is_back() {
     let mut model = settled();
     enter(&mut model, "kill S1");
-    play_until(&mut model, |model| queue::settled_leader(&model.run().frame.cluster).is_some());
+    play_until(&mut model, |model| queue::settled_leader(&model.run().timeline.frame().cluster).is_some());
     watch(&mut model, 10);
     enter(&mut model, "start S1");
     enter(&mut model, "SET y 2");
@@ -149,12 +149,12 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
     for (seconds_before_healing, remark) in [(0, ""), (40, " The client only timed out.")] {
         let mut model = settled();
         update(&mut model, Command::Button(Button::Split));
-        while queue::other_target(&model.run().stage, &model.run().frame.cluster).is_none() {
+        while queue::other_target(&model.run().stage, &model.run().timeline.frame().cluster).is_none() {
             watch(&mut model, 1);
         }
         update(&mut model, QueueAction::Target(ServerId(1)));
         enter(&mut model, "SET x 2");
-        let other = queue::other_target(&model.run().stage, &model.run().frame.cluster).unwrap();
+        let other = queue::other_target(&model.run().stage, &model.run().timeline.frame().cluster).unwrap();
         update(&mut model, QueueAction::Target(other));
         enter(&mut model, "SET x 3");
         await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
@@ -188,7 +188,8 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
     await_reply(&mut model, "remove S3 → Removed. It is off.");
     assert_eq!(replies(&model)[1], "add S7 → Joined, with a vote.");
     assert_eq!(statements(&model), ["add S6", "add S7", "remove S3", "kill S3"]);
-    let voters = &queue::settled_leader(&model.run().frame.cluster).unwrap().configuration().voters;
+    let voters =
+        &queue::settled_leader(&model.run().timeline.frame().cluster).unwrap().configuration().voters;
     assert_eq!(voters.iter().map(|id| id.0).collect::<Vec<_>>(), [1, 2, 4, 5, 6, 7]);
 }
 
@@ -218,8 +219,8 @@ fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_v
     let lines =
         ["partition S1 S2 | S3 S4 S5", "timeout S3", "run 100ms", "add S6 learner", "run 100ms", "kill S3"];
     lines.iter().for_each(|line| enter(&mut model, line));
-    assert_eq!(model.run().frame.cluster.leader(), Some(ServerId(1)));
-    assert!(is_member(&model.run().frame.cluster, ServerId(6)));
+    assert_eq!(model.run().timeline.frame().cluster.leader(), Some(ServerId(1)));
+    assert!(is_member(&model.run().timeline.frame().cluster, ServerId(6)));
     ["heal", "run 2s"].iter().for_each(|line| enter(&mut model, line));
     update(&mut model, Action::Select(Some(Selection::Server(ServerId(6)))));
     assert!(
@@ -235,18 +236,18 @@ fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_v
 fn closing_a_messages_menu_ends_its_pause_unless_the_user_has_paused_or_acted() {
     for (is_paused, line, plays) in [(false, "", true), (true, "", false), (false, "kill S2", false)] {
         let mut model = settled();
-        play_until(&mut model, |model| !model.run().frame.cluster.network.in_flight.is_empty());
+        play_until(&mut model, |model| !model.run().timeline.frame().cluster.network.in_flight.is_empty());
         if is_paused {
             update(&mut model, TimeAction::PlayOrPause);
         }
-        let message = *model.run().frame.cluster.network.in_flight.keys().next().unwrap();
+        let message = *model.run().timeline.frame().cluster.network.in_flight.keys().next().unwrap();
         update(&mut model, Action::Select(Some(Selection::Message(message))));
-        assert!(!model.run().playback.playing);
+        assert!(!model.run().timeline.playback().playing);
         if !line.is_empty() {
             enter(&mut model, line);
         }
         update(&mut model, Action::Select(None));
-        assert_eq!(model.run().playback.playing, plays, "{is_paused}, {line}");
+        assert_eq!(model.run().timeline.playback().playing, plays, "{is_paused}, {line}");
     }
 }
 
@@ -262,7 +263,8 @@ fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");
     await_reply(&mut model, "remove leader → Removed. It is off.");
-    let seats = |model: &Model| Vec::from_iter(seated_servers(&model.run().frame.cluster).map(|id| id.0));
+    let seats =
+        |model: &Model| Vec::from_iter(seated_servers(&model.run().timeline.frame().cluster).map(|id| id.0));
     assert_eq!(seats(&model), [2, 3, 4, 5]);
     press_menu(&mut model, 1, "Switch on");
     assert_eq!(seats(&model), [1, 2, 3, 4, 5]);
@@ -297,7 +299,11 @@ fn a_further_split_heals_nothing() {
     let mut model = settled();
     let split_off = |model: &Model, chosen: &[u16]| {
         let chosen: Vec<ServerId> = chosen.iter().copied().map(ServerId).collect();
-        network::split(&model.run().frame.cluster, &network::separable_servers(&model.run_page()), &chosen)
+        network::split(
+            &model.run().timeline.frame().cluster,
+            &network::separable_servers(&model.run_page()),
+            &chosen,
+        )
     };
     for chosen in [&[1][..], &[2, 3], &[3, 4]] {
         let press = split_off(&model, chosen).unwrap();
@@ -327,10 +333,10 @@ fn the_second_write_in_a_split_is_saved_by_the_larger_side_at_any_pace() {
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
     update(&mut model, Command::Button(Button::Split));
-    while queue::other_target(&model.run().stage, &model.run().frame.cluster).is_none() {
+    while queue::other_target(&model.run().stage, &model.run().timeline.frame().cluster).is_none() {
         watch(&mut model, 1);
     }
-    let new_leader = queue::target(&model.run().stage, &model.run().frame.cluster).unwrap();
+    let new_leader = queue::target(&model.run().stage, &model.run().timeline.frame().cluster).unwrap();
     for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
         update(&mut model, QueueAction::Target(leader));
         update(&mut model, Command::Button(Button::Write));
@@ -377,11 +383,11 @@ fn closing_share_resumes_only_a_run_that_was_playing() {
         (false, Action::Page(PageAction::CloseDialog)),
     ] {
         let mut model = settled();
-        model.run_mut().playback.playing = was_playing;
+        model.run_mut().timeline.playback_mut().playing = was_playing;
         update(&mut model, ShareAction::Show);
-        assert!(!model.run().playback.playing);
+        assert!(!model.run().timeline.playback().playing);
         update(&mut model, close);
-        assert_eq!(model.run().playback.playing, was_playing);
+        assert_eq!(model.run().timeline.playback().playing, was_playing);
     }
 }
 
@@ -402,5 +408,5 @@ fn healing_says_that_messages_are_still_lost_and_offers_to_stop_that() {
     enter(&mut model, "heal");
     assert_eq!(replies(&model)[0], "heal → Done. Messages are being lost. [Stop losing them]");
     press_offer(&mut model, "Stop losing them");
-    assert_eq!(model.run().frame.cluster.settings.link.loss.0, 0);
+    assert_eq!(model.run().timeline.frame().cluster.settings.link.loss.0, 0);
 }

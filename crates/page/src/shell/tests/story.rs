@@ -30,10 +30,20 @@ const MAX_FRAMES_TO_A_STOP: usize = 41;
 fn play_to_stop(model: &mut Model) -> Vec<Vec<&'static str>> {
     update(model, NEXT);
     let mut frames = Vec::new();
-    while model.run().playback.playing {
+    while model.run().timeline.playback().playing {
         update(model, Msg::Frame(FRAME_MICROS));
-        frames
-            .push(model.run().frame.cluster.network.in_flight.values().map(|it| it.packet.kind()).collect());
+        frames.push(
+            model
+                .run()
+                .timeline
+                .frame()
+                .cluster
+                .network
+                .in_flight
+                .values()
+                .map(|it| it.packet.kind())
+                .collect(),
+        );
         assert!(frames.len() <= MAX_FRAMES_TO_A_STOP, "{}: {:?}", model.run().name, slide(model.run()));
     }
     frames
@@ -70,14 +80,19 @@ fn next_plays_to_each_caption_within_four_seconds_and_back_returns() {
         let mut model = opened(open);
         let mut visited = Vec::new();
         for number in slide(model.run()).number..slide(model.run()).count {
-            visited.push(model.run().player.time_and_event_count());
+            visited.push(model.run().timeline.player().time_and_event_count());
             assert!(!play_to_stop(&mut model).is_empty());
             assert_eq!(slide(model.run()).number, number + 1, "{}", model.run().name);
         }
         assert!(visited.len() >= 2, "{}", model.run().name);
         while let Some(position) = visited.pop() {
             update(&mut model, BACK);
-            assert_eq!(model.run().player.time_and_event_count(), position, "{}", model.run().name);
+            assert_eq!(
+                model.run().timeline.player().time_and_event_count(),
+                position,
+                "{}",
+                model.run().name
+            );
         }
     }
 }
@@ -93,7 +108,9 @@ fn a_second_press_and_reduced_motion_arrive_where_playing_does() {
             update(&mut pressed, NEXT);
             update(&mut pressed, NEXT);
             update(&mut reduced_motion, NEXT);
-            let stop = |it: &Model| (it.run().player.time_and_event_count(), it.run().playback.playing);
+            let stop = |it: &Model| {
+                (it.run().timeline.player().time_and_event_count(), it.run().timeline.playback().playing)
+            };
             assert_eq!([stop(&pressed), stop(&reduced_motion)], [stop(&played); 2]);
         }
     }
@@ -117,8 +134,8 @@ fn a_saved_run_opens_as_its_link_does() {
     update(&mut saved, ShareAction::Show);
     let linked = opened(Msg::linked(saved.place.screen.sharing.fragment.clone()));
     assert_eq!(
-        (place(&linked), linked.run().now, linked.page().layout()),
-        (place(&saved), saved.run().now, layout)
+        (place(&linked), linked.run().timeline.now(), linked.page().layout()),
+        (place(&saved), saved.run().timeline.now(), layout)
     );
 }
 
@@ -173,7 +190,12 @@ fn blanking_and_escape_keep_the_stop() {
         play_to_stop(&mut model);
         play_to_stop(&mut model);
         let state = |it: &Model| {
-            (slide(it.run()), it.run().now, it.run().playback.playing, it.page().layout().narrator)
+            (
+                slide(it.run()),
+                it.run().timeline.now(),
+                it.run().timeline.playback().playing,
+                it.page().layout().narrator,
+            )
         };
         let stop = state(&model);
 
@@ -208,7 +230,7 @@ fn compared_runs_play_on_one_clock_and_stop_for_either() {
         update(&mut model, BACK);
         assert_eq!(model.run().run_comparison.as_ref().unwrap().at, at);
     }
-    assert_eq!(model.run().now, Time(0), "the open run stays where it was");
+    assert_eq!(model.run().timeline.now(), Time(0), "the open run stays where it was");
 }
 
 #[test]

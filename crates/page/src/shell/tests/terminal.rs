@@ -59,7 +59,7 @@ fn commands_stand_as_typed_with_their_answers_entries_and_servers() {
         "HGETALL db host: pg, port: 5432 at S1",
     ];
     assert_eq!(items(&model), expected);
-    assert!(!model.run().playback.playing, "skipping keeps the pause");
+    assert!(!model.run().timeline.playback().playing, "skipping keeps the pause");
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
     assert_eq!(items(&model), expected);
     let crash = model.run().transcript.items[0].moment.unwrap();
     update(&mut model, SeekAction::GoTo(crash));
-    assert_eq!(model.run().now, Time(60_000));
+    assert_eq!(model.run().timeline.now(), Time(60_000));
     assert_eq!(items(&model), ["You crashed S1.", "timeout S2", "SET a 1"]);
 }
 
@@ -84,7 +84,7 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
 fn a_storm_of_elections_is_one_line() {
     let mut model = five_servers();
     enter_all(&mut model, &["set heartbeat=400ms", "run 3s"]);
-    let lanes = model.run().player.timeline().lanes.values();
+    let lanes = model.run().timeline.player().timeline().lanes.values();
     let elections = lanes.map(|lane| lane.crowns.len()).sum::<usize>() - 1;
     let items = items(&model);
     assert!(
@@ -146,7 +146,11 @@ fn a_skip_without_an_answer_stops_after_the_timeout_and_says_why() {
         let mut model = five_servers();
         enter_all(&mut model, &lines);
         update(&mut model, TimeAction::SkipToAnswers);
-        assert!((Time(300_000)..=Time(560_000)).contains(&model.run().now), "{:?}", model.run().now);
+        assert!(
+            (Time(300_000)..=Time(560_000)).contains(&model.run().timeline.now()),
+            "{:?}",
+            model.run().timeline.now()
+        );
         assert!(model.place.screen.notice.as_ref().unwrap().text.ends_with(cause), "{lines:?}");
     }
 }

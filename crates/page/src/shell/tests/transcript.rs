@@ -22,7 +22,7 @@ fn first_answer(model: &Model) -> String {
 fn seeking_back_hides_answers_and_marks_later_statements() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["SET x 1"]);
-    let asked = model.run().now;
+    let asked = model.run().timeline.now();
     run_lines(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
     assert_eq!((first_answer(&model).as_str(), list_later(&model)), ("OK. Saved.", vec![false; 4]));
     let end = model.run().transcript.items.clone();
@@ -42,7 +42,7 @@ fn playhead_can_be_between_simultaneous_lines() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["pause S4", "pause S5"]);
     update(&mut model, SeekAction::Step(Direction::Back));
-    assert!(!model.run().frame.cluster.machines[&ServerId(5)].paused);
+    assert!(!model.run().timeline.frame().cluster.machines[&ServerId(5)].paused);
     assert_eq!(list_later(&model), [false, true]);
     run_lines(&mut model, &["kill S4"]);
     assert_eq!(console_lines(&model)[..3], ["pause S4", "pause S5", "kill S4"]);
@@ -67,7 +67,7 @@ fn opened_run_marks_only_lines_after_the_playhead() {
     update(&mut model, opened);
     update(&mut model, SeekAction::Step(Direction::Back));
     assert_eq!(list_later(&model)[..3], [false; 3]);
-    while model.run().frame.cluster.machines[&ServerId(5)].paused {
+    while model.run().timeline.frame().cluster.machines[&ServerId(5)].paused {
         update(&mut model, SeekAction::Step(Direction::Back));
     }
     assert_eq!(list_later(&model)[..3], [false, false, true]);
@@ -77,7 +77,7 @@ fn opened_run_marks_only_lines_after_the_playhead() {
 fn changing_the_past_discards_later_answers() {
     let (mut model, leader) = with_a_leader();
     run_lines(&mut model, &["SET x 1"]);
-    let asked = model.run().now;
+    let asked = model.run().timeline.now();
     run_lines(&mut model, &["run 300ms"]);
     update(&mut model, SeekAction::ToTime(Time(asked.0 + 1_000)));
     run_lines(&mut model, &[&format!("kill {leader}"), "run 100ms"]);

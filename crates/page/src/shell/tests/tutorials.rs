@@ -13,7 +13,7 @@ fn list_requests(model: &mut Model) -> Vec<String> {
         Statement::Ask { operation, .. } => Some(operation.command.to_string()),
         _ => None,
     };
-    model.run().player.recording().acts.iter().filter_map(command).collect()
+    model.run().timeline.player().recording().acts.iter().filter_map(command).collect()
 }
 
 /// Presses the button that a refused paste offers, and returns its label.

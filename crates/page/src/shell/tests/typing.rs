@@ -20,7 +20,7 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
     let (mut before, _) = with_a_leader();
     run_command_line(&mut before, "cut S2 - S3");
     update(&mut before, FieldAction::Focus);
-    let mut words = script::complete("", &KnownNames::of(&before.run().frame.cluster)).words;
+    let mut words = script::complete("", &KnownNames::of(&before.run().timeline.frame().cluster)).words;
     assert!(
         ["partition", "timeout", "INCR"].iter().all(|word| words.contains(&word.to_string())),
         "{words:?}"

@@ -19,7 +19,7 @@ const WAITS_IN_SECONDS: [u32; 6] = [0, 0, 0, 1, 3, 12];
 
 /// Returns the values of x in the leader's log, in its order.
 fn written_values(model: &Model) -> Vec<u64> {
-    let leader = queue::settled_leader(&model.run().frame.cluster).expect("a leader");
+    let leader = queue::settled_leader(&model.run().timeline.frame().cluster).expect("a leader");
     let value = |payload: &Payload| {
         let Payload::Command(bytes) = payload else { return None };
         store::decode_command(bytes).ok()?.0.command.to_string().strip_prefix("SET x ")?.parse().ok()
@@ -59,7 +59,7 @@ fn recover(model: &mut Model) {
         watch(model, 1);
         let is_waiting = !model.run().stage.queue.is_empty()
             || model.run().transcript.items.iter().filter_map(|it| it.answer()).any(|it| it.is_pending);
-        if !is_waiting && queue::settled_leader(&model.run().frame.cluster).is_some() {
+        if !is_waiting && queue::settled_leader(&model.run().timeline.frame().cluster).is_some() {
             return;
         }
     }
@@ -69,7 +69,8 @@ fn recover(model: &mut Model) {
 /// Returns whether the latest write or the latest join has failed. Each failure must be shown, with an offer.
 fn check_failures(model: &Model) -> bool {
     let (all, values) = (statements(model), written_values(model));
-    let voters = &queue::settled_leader(&model.run().frame.cluster).unwrap().configuration().voters;
+    let voters =
+        &queue::settled_leader(&model.run().timeline.frame().cluster).unwrap().configuration().voters;
     let latest = |start: &str| {
         all.iter().rev().find_map(|it| it.split(start).nth(1)?.split(' ').next()?.parse::<u16>().ok())
     };
@@ -82,12 +83,12 @@ fn check_failures(model: &Model) -> bool {
 }
 
 fn check_way_back(model: &mut Model) {
-    let now = model.run().now;
+    let now = model.run().timeline.now();
     assert!(stage::way_on(&model.run_page()).is_none());
     update(model, SeekAction::ToTime(Time(now.0 / 2)));
     let (label, press) = stage::way_on(&model.run_page()).expect("a way back");
     update(model, press);
-    assert_eq!((label, model.run().now), ("Back to now", now));
+    assert_eq!((label, model.run().timeline.now()), ("Back to now", now));
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn enter_all(model: &mut Model, lines: &[&str]) {
 
 /// Returns the writes in the leader's log.
 fn list_writes(model: &Model) -> Vec<String> {
-    let log = model.run().frame.cluster.machines[&ServerId(1)].log();
+    let log = model.run().timeline.frame().cluster.machines[&ServerId(1)].log();
     let commands = log.iter().map(|(_, entry)| words::payload(&entry.payload));
     commands.filter(|it| it.starts_with("SET")).collect()
 }
@@ -49,7 +49,7 @@ fn a_write_that_looks_for_the_leader_is_neither_overtaken_nor_given_up() {
     update(&mut model, send_now);
     // An empty line skips the wait.
     enter(&mut model, "");
-    while model.run().skip().is_some() {
+    while model.run().timeline.skip().is_some() {
         model.with_run(skip::run_slice);
     }
     assert_eq!(super::stage::replies(&model)[0], "GET k → 1");
@@ -85,7 +85,7 @@ proptest! {
             match kind {
                 0..=2 => {
                     let lines = Vec::from_iter((0..=kind).map(|nth| format!("SET k {}", (number + u64::from(nth)) % 3)));
-                    let sent = model.run().player.recording().acts.iter().take(model.run().player.executed_statement_count());
+                    let sent = model.run().timeline.player().recording().acts.iter().take(model.run().timeline.player().executed_statement_count());
                     let sent = sent.filter(|act| matches!(act.statement, Statement::Ask { .. })).count();
                     paste(&mut model, &Vec::from_iter(lines.iter().map(String::as_str)));
                     let mut writes = expected.writes[&expected.open].clone();
@@ -104,7 +104,7 @@ proptest! {
                     writes.remove(writes.len() - waiting + nth);
                 }
                 4 => {
-                    let time = Time(60_000 + (model.run().latest.0 - 60_000) * number / 100);
+                    let time = Time(60_000 + (model.run().timeline.latest().0 - 60_000) * number / 100);
                     update(&mut model, SeekAction::ToTime(time));
                     continue;
                 }
@@ -191,10 +191,10 @@ fn a_long_skip_shows_its_progress_and_can_be_stopped() {
     assert!(remaining < 900 && model.page().needs_frames());
     update(&mut model, Msg::Frame(16_000.0));
     assert!(skip::count_remaining(model.run()).unwrap() < remaining);
-    let stopped_at = model.run().now;
+    let stopped_at = model.run().timeline.now();
     update(&mut model, TimeAction::StopSkip);
     update(&mut model, Msg::Frame(16_000.0));
-    assert_eq!((model.run().now, skip::is_offered(&model.run_page())), (stopped_at, true));
+    assert_eq!((model.run().timeline.now(), skip::is_offered(&model.run_page())), (stopped_at, true));
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn send(model: &mut Model, msg: impl Into<Msg>) {
 }
 
 fn logs(model: &Model) -> String {
-    starting_logs::read(&model.run().frame.cluster).table.to_link()
+    starting_logs::read(&model.run().timeline.frame().cluster).table.to_link()
 }
 
 fn choice(model: &Model, title: &str, label: &str) -> Choice {
@@ -71,9 +71,9 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
     for (nth, change) in changes.into_iter().enumerate() {
         for mut model in [paused.clone(), stepped.clone()] {
             change(&mut model);
-            assert!(!model.run().playback.playing && awaits_play(model.run()), "change {nth}");
+            assert!(!model.run().timeline.playback().playing && awaits_play(model.run()), "change {nth}");
             update(&mut model, TimeAction::PlayOrPause);
-            assert!(model.run().playback.playing && !awaits_play(model.run()), "change {nth}");
+            assert!(model.run().timeline.playback().playing && !awaits_play(model.run()), "change {nth}");
         }
     }
     assert!(!awaits_play(paused.run()));
@@ -83,13 +83,13 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
 fn a_scenario_ends_the_pause_and_an_action_ends_one_that_the_page_made() {
     let mut model = paused();
     update(&mut model, OpenAction::Scenario("crash"));
-    assert!(model.run().playback.playing);
+    assert!(model.run().timeline.playback().playing);
 
     let left_open = Some(("Run 1".into(), saved_run::write(paused().run())));
     let mut model = page_fixture::in_new_tab(StartupInput { left_open, ..StartupInput::default() });
-    assert!(!model.run().playback.playing);
+    assert!(!model.run().timeline.playback().playing);
     update(&mut model, Command::Button(Button::Write));
-    assert!(model.run().playback.playing);
+    assert!(model.run().timeline.playback().playing);
 }
 
 #[test]
@@ -102,8 +102,9 @@ fn the_key_and_the_menu_cut_a_server_off_without_healing_other_cuts() {
         update(&mut by_key, RingAction::SelectNth(1));
         update(&mut by_key, Command::Shortcut(UserAction::Isolate));
         assert_eq!(statements(&by_key), statements(&by_menu));
-        let is_cut =
-            |from, to| by_key.run().frame.cluster.network.is_cut(ServerId(from).into(), ServerId(to).into());
+        let is_cut = |from, to| {
+            by_key.run().timeline.frame().cluster.network.is_cut(ServerId(from).into(), ServerId(to).into())
+        };
         assert!(is_cut(4, 5) && is_cut(1, 2) && is_cut(2, 5) && !is_cut(1, 3), "{earlier}");
     }
 }
@@ -136,7 +137,7 @@ fn everything_that_is_not_normal_is_listed_and_undone_by_one_press() {
         update(&mut model, faults[0].msg.clone().unwrap());
     }
     assert_eq!(
-        (faults::list(&model.run_page()), &model.run().frame.cluster.settings),
+        (faults::list(&model.run_page()), &model.run().timeline.frame().cluster.settings),
         (vec![], &first_setup().settings)
     );
 }
@@ -147,7 +148,7 @@ fn start_over_keeps_the_size_of_a_fresh_cluster() {
     let three = choice(&model, "Start over", "3").msg.unwrap();
     for msg in [three, Action::Open(OpenAction::OpeningScreen)] {
         update(&mut model, msg);
-        assert_eq!(model.run().frame.cluster.machines.len(), 3);
+        assert_eq!(model.run().timeline.frame().cluster.machines.len(), 3);
     }
 }
 
@@ -166,7 +167,7 @@ fn locks_disable_the_new_controls_and_offers() {
     assert_eq!(model.place.screen.notice, None);
     enter(&mut model, "given S2 log=1,1");
     send(&mut model, Action::Tool(ToolAction::EditLogs));
-    assert!(model.run().stage.log_editor.is_none() && model.run().now > Time(0));
+    assert!(model.run().stage.log_editor.is_none() && model.run().timeline.now() > Time(0));
     model.visitor.locks = model.visitor.locks.with(Lock::Faults);
     assert_eq!(network::separable_servers(&model.run_page()), []);
 }
@@ -189,7 +190,7 @@ fn a_refusal_offers_to_try_it_without_its_rule() {
 fn edited_logs_keep_their_commands_and_the_earlier_run() {
     let mut model = settled();
     ["SET x 7", "kill S5"].iter().for_each(|line| enter(&mut model, line));
-    play_until(&mut model, |model| model.run().frame.cluster.highest_applied().0 > 1);
+    play_until(&mut model, |model| model.run().timeline.frame().cluster.highest_applied().0 > 1);
     send(&mut model, Action::Tool(ToolAction::EditLogs));
     let edits = [
         LogEditorAction::SetTerm { server: 1, index: 3, term: 3 },
@@ -197,8 +198,14 @@ fn edited_logs_keep_their_commands_and_the_earlier_run() {
         LogEditorAction::Start,
     ];
     edits.into_iter().for_each(|edit| send(&mut model, Action::LogEditor(edit)));
-    assert_eq!((logs(&model).as_str(), model.run().playback.playing), ("1,1/1,1,3/1,1/1/1,down", false));
-    assert_eq!(starting_logs::read(&model.run().frame.cluster).commands[&(2, 1)].to_string(), "SET x 7");
+    assert_eq!(
+        (logs(&model).as_str(), model.run().timeline.playback().playing),
+        ("1,1/1,1,3/1,1/1/1,down", false)
+    );
+    assert_eq!(
+        starting_logs::read(&model.run().timeline.frame().cluster).commands[&(2, 1)].to_string(),
+        "SET x 7"
+    );
     assert!(
         model.effects.iter().any(|it| matches!(it, Effect::SaveClosedRun { name, .. } if name == "Run 1"))
     );
@@ -256,7 +263,7 @@ fn compacted_entries_keep_their_terms_and_commands_in_the_editor() {
         update(&mut model, SeekAction::Latest);
         start_edited(&mut model, &[]);
         assert_eq!(logs(&model), expected);
-        assert_eq!(starting_logs::read(&model.run().frame.cluster).commands.len(), commands);
+        assert_eq!(starting_logs::read(&model.run().timeline.frame().cluster).commands.len(), commands);
     };
     let two_terms =
         "cluster 3\ntimeout S1\nsettle\nSET x 7\nsettle\ntimeout S2\nrun 200ms\nsnapshot S1\nsnapshot S2";
@@ -270,7 +277,8 @@ fn edited_logs_start_in_a_term_by_which_they_can_happen() {
     let terms = |model: &Model| -> Vec<u64> {
         model
             .run()
-            .frame
+            .timeline
+            .frame()
             .cluster
             .machines
             .values()
@@ -293,11 +301,12 @@ fn edited_logs_start_in_a_term_by_which_they_can_happen() {
 fn a_typed_given_changes_one_of_the_present_logs() {
     let mut model = settled();
     enter(&mut model, "SET x 7");
-    play_until(&mut model, |model| model.run().frame.cluster.highest_applied().0 > 1);
+    play_until(&mut model, |model| model.run().timeline.frame().cluster.highest_applied().0 > 1);
     ["snapshot S1", "kill S1"].iter().for_each(|line| enter(&mut model, line));
     enter(&mut model, "given S2 log=1,1,3");
     assert!(
-        !model.run().playback.playing && model.place.screen.notice.as_ref().unwrap().text.contains("Run 1")
+        !model.run().timeline.playback().playing
+            && model.place.screen.notice.as_ref().unwrap().text.contains("Run 1")
     );
     enter(&mut model, "given S3 log=1,1,1");
     assert_eq!(logs(&model), "1,1,down/1,1,3/1,1,1/1,1/1,1");
@@ -311,21 +320,21 @@ fn every_situation_opens_at_its_beginning_and_steps_both_ways() {
         let mut model = new_model();
         open_situation(&mut model, &example.title());
         assert!(
-            model.run().player.events().is_empty()
-                && !model.run().playback.playing
+            model.run().timeline.player().events().is_empty()
+                && !model.run().timeline.playback().playing
                 && !needs_saving(&model.page())
         );
-        model.run_mut().playback.reduced_motion = true;
+        model.run_mut().timeline.playback_mut().reduced_motion = true;
         let count = slide(model.run()).count;
         (0..count).for_each(|_| model.with_run(|run, role, cx| story::go(run, role, cx, Direction::Onward)));
         assert_eq!(
-            (slide(model.run()).number, model.run().now),
-            (count, model.run().latest),
+            (slide(model.run()).number, model.run().timeline.now()),
+            (count, model.run().timeline.latest()),
             "{}",
             example.title()
         );
         (0..count).for_each(|_| model.with_run(|run, role, cx| story::go(run, role, cx, Direction::Back)));
-        assert!(model.run().player.events().is_empty(), "{}", example.title());
+        assert!(model.run().timeline.player().events().is_empty(), "{}", example.title());
     }
 }
 
@@ -349,12 +358,13 @@ fn a_repair_that_jumped_can_be_watched_again_entry_by_entry() {
     assert!(repair::is_offered(&model.run_page()));
     send(&mut model, Action::Open(OpenAction::RepairByEntry));
     let next_index = |model: &Model| {
-        let leader = &model.run().frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
+        let leader =
+            &model.run().timeline.frame().cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
         let crate::raft::server::Role::Leader(leader) = &leader.role else { unreachable!() };
         leader.progress[&ServerId(7)].next_index.0
     };
     let mut seen = vec![next_index(&model)];
-    while seen.len() < 4 && model.run().player.next_at().is_some() {
+    while seen.len() < 4 && model.run().timeline.player().next_at().is_some() {
         update(&mut model, SeekAction::Step(Direction::Onward));
         seen.push(next_index(&model));
         seen.dedup();
@@ -371,9 +381,9 @@ fn figure_8_changes_its_ending_at_picture_c_and_steps_back() {
     send(&mut model, Action::Open(OpenAction::Ending("figure-8-e")));
     assert!(slide(model.run()).text.unwrap().starts_with("(c)"));
     (0..4).for_each(|_| model.with_run(|run, role, cx| story::go(run, role, cx, Direction::Onward)));
-    assert!(slide(model.run()).text.unwrap().starts_with("(e)") && !model.run().playback.playing);
+    assert!(slide(model.run()).text.unwrap().starts_with("(e)") && !model.run().timeline.playback().playing);
     model.with_run(|run, role, cx| story::go(run, role, cx, Direction::Back));
-    assert_eq!((slide(model.run()).number, model.run().playback.playing), (6, false));
+    assert_eq!((slide(model.run()).number, model.run().timeline.playback().playing), (6, false));
 }
 
 #[test]
@@ -411,7 +421,10 @@ fn the_palette_finds_languages_settings_and_the_glossary() {
 #[test]
 fn a_first_election_that_the_user_starts_plays_at_the_chosen_speed() {
     let mut model = new_model();
-    assert_eq!(model.run().playback.pace(&model.run().player), playback::Pace::UntilLeader);
+    assert_eq!(
+        model.run().timeline.playback().pace(model.run().timeline.player()),
+        playback::Pace::UntilLeader
+    );
     enter(&mut model, "timeout S2");
-    assert_eq!(model.run().playback.pace(&model.run().player), playback::Pace::Chosen);
+    assert_eq!(model.run().timeline.playback().pace(model.run().timeline.player()), playback::Pace::Chosen);
 }

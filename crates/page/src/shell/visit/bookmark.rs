@@ -86,9 +86,10 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
         Role::Lesson(open) => lessons::bookmark::has_own_run(open, run),
         Role::Live => !run.branches.all.is_empty(),
     };
-    let is_in_real_past =
-        matches!(page.role, Role::Live) && run.player.recording().is_real() && !run.tracks_real_time();
-    let Moment { at, after } = run.moment();
+    let is_in_real_past = matches!(page.role, Role::Live)
+        && run.timeline.player().recording().is_real()
+        && !run.timeline.tracks_real_time();
+    let Moment { at, after } = run.timeline.moment();
     Bookmark {
         typed: if bookmark.typed.is_empty() { run.stage.print_postponed() } else { bookmark.typed.clone() },
         run_name: run.name.clone(),
@@ -96,12 +97,18 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
         is_saved: has_run && autosave::needs_saving(page),
         is_claimed: page.visit.is_claimed(&run.name),
         seen: run.seen,
-        playhead: Some(PlayheadBookmark { branch: run.branches.open, at, after, latest: run.latest }),
+        playhead: Some(PlayheadBookmark {
+            branch: run.branches.open,
+            at,
+            after,
+            latest: run.timeline.latest(),
+        }),
         has_only_auto_write: run.guide.has_only_auto_write,
         script: run.script.as_deref().map(write_script),
         step: page.lesson().map(|open| lessons::bookmark::write(open, run)),
         comparison: page.comparison_shown().map(compare::bookmark::write),
-        real_past: is_in_real_past.then(|| (run.player.time_and_event_count(), hash_setup(&run.player))),
+        real_past: is_in_real_past
+            .then(|| (run.timeline.player().time_and_event_count(), hash_setup(run.timeline.player()))),
         view: Some(write_view(page)),
         ..bookmark
     }
@@ -158,10 +165,11 @@ fn write_script(script: &ScriptRunner) -> ScriptBookmark {
 }
 
 fn write_view(page: &RunPage) -> ViewBookmark {
-    let stop = page.run.segment.as_ref().filter(|_| story::is_under_way(page.run)).map(|segment| segment.end);
+    let stop =
+        page.run.timeline.segment().filter(|_| story::is_under_way(page.run)).map(|segment| segment.end);
     let sentence = match stop {
         Some(_) => page.run.guide.upcoming_sentence.clone(),
-        None => page.run.guide.shows_events.then(|| page.run.caption.told.text.clone()),
+        None => page.run.timeline.shows_event().then(|| page.run.timeline.caption().told.text.clone()),
     };
     ViewBookmark {
         tool: page.screen.tool().map(|tool| tool.id().into()),
@@ -172,9 +180,9 @@ fn write_view(page: &RunPage) -> ViewBookmark {
         has_chart: page.screen.open.has(Pane::Chart),
         range: page.run.chart.range.map(|range| (range.from, range.to)),
         prefers_logs: page.screen.prefers_logs,
-        speed: page.run.playback.stop,
-        is_playing: page.run.playback.plays_without_panels() && stop.is_none(),
-        is_pause_chosen: page.run.playback.is_pause_chosen() || stop.is_some(),
+        speed: page.run.timeline.playback().stop,
+        is_playing: page.run.timeline.playback().plays_without_panels() && stop.is_none(),
+        is_pause_chosen: page.run.timeline.playback().is_pause_chosen() || stop.is_some(),
         stop,
         sentence,
     }
@@ -260,7 +268,7 @@ fn restore_run(run: &mut Run, role: &mut Role, cx: &mut Context, bookmark: &Book
         let lines_run = script.done.min(script.lines.len());
         let cases = script.cases.filter(|(names, _, open)| *open < names.len());
         let cases = cases.map(|(names, text, open)| (Rc::new(Cases { names, text }), open));
-        let fresh = ScriptRunner::of(run.player.recording().setup.clone(), script.lines);
+        let fresh = ScriptRunner::of(run.timeline.player().recording().setup.clone(), script.lines);
         Rc::new(ScriptRunner { lines_run, failed: script.failed, cases, ..fresh })
     });
     true
@@ -271,10 +279,9 @@ fn restore_playhead(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Boo
     if let Some(PlayheadBookmark { branch, at, after, latest }) = bookmark.playhead {
         branches::change(run, role, cx, BranchAction::Open(branch));
         let now = Moment { at, after };
-        let latest = latest.max(run.latest);
-        if (now, latest) != (run.moment(), run.latest) {
-            run.restore(now, latest);
-            run.sync();
+        let latest = latest.max(run.timeline.latest());
+        if (now, latest) != (run.timeline.moment(), run.timeline.latest()) {
+            run.timeline.restore(now, latest);
         }
     } else {
         open_story(run, role, cx);
@@ -306,7 +313,7 @@ pub(super) fn finish(model: &mut Model) {
         model.with_run(|run, role, cx| _ = lessons::bookmark::restore_attempt(run, role, cx, &text));
     }
     model.with_run(|run, role, cx| {
-        if let Some((shows, end)) = step.effect.filter(|_| run.seek_goal().is_none()) {
+        if let Some((shows, end)) = step.effect.filter(|_| run.timeline.seek_goal().is_none()) {
             lessons::consequence::resume(run, shows.into(), end);
         }
         // The step chooses its picture first, so that the visitor's choice wins.
@@ -323,8 +330,10 @@ fn return_to_real_past(model: &mut Model) {
     let Some(bookmark) = model.visit.here.pending.take() else { return };
     let Some(view) = &bookmark.view else { return };
     match bookmark.real_past {
-        Some((position, setup)) if position.0 <= run.latest && setup == hash_setup(&run.player) => {
-            run.go_to_event(moment_of(position));
+        Some((position, setup))
+            if position.0 <= run.timeline.latest() && setup == hash_setup(run.timeline.player()) =>
+        {
+            run.timeline.go_to_event(moment_of(position));
             model.with_run(|run, role, cx| restore_view(run, role, cx, view));
             watching::sync(model);
         }
@@ -348,17 +357,17 @@ fn restore_screen(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Bookm
 fn restore_view(run: &mut Run, role: &Role, cx: &mut Context, view: &ViewBookmark) {
     // The tools come first, because the stop that *Next* was playing to may open or close one.
     restore_tools(run, cx, view);
-    let here = run.player.time_and_event_count();
+    let here = run.timeline.player().time_and_event_count();
     match view.stop {
-        _ if run.seek_goal().is_some() => {}
+        _ if run.timeline.seek_goal().is_some() => {}
         Some(stop) => Navigator::new(run, role, cx).arrive(stop, view.sentence.clone()),
-        None if view.sentence.is_some() => run.go_to_stop(here, view.sentence.clone()),
+        None if view.sentence.is_some() => run.timeline.go_to_stop(here, view.sentence.clone()),
         None => {}
     }
-    run.playback.choose_speed(view.speed);
-    run.playback.play();
+    run.timeline.playback_mut().choose_speed(view.speed);
+    run.timeline.playback_mut().play();
     if !view.is_playing {
-        run.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
+        run.timeline.playback_mut().pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
     }
 }
 

@@ -31,12 +31,12 @@ pub(super) fn restore(model: &mut Model, text: &str) {
 }
 
 fn restore_stop(run: &mut Run, role: &mut Role, cx: &Context, first: FirstBookmark) {
-    if run.player.recording().acts.len() != first.statements || matches!(role, Role::Live) {
+    if run.timeline.player().recording().acts.len() != first.statements || matches!(role, Role::Live) {
         return;
     }
-    run.go_to_stop(first.position, first.sentence);
+    run.timeline.go_to_stop(first.position, first.sentence);
     if first.is_playing {
-        run.playback.play();
+        run.timeline.playback_mut().play();
     }
     if first.has_left_script
         && matches!(role, Role::Story(Story::Demo))

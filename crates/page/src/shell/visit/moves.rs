@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use crate::features::figure_2;
 use crate::features::lessons::{attempt, steps};
-use crate::features::real_servers::state::Tracking;
 use crate::features::runs::autosave;
 use crate::features::runs::state::{ClosedRun, RunsAction};
 use crate::features::story::notes;
@@ -179,7 +178,7 @@ fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Pl
     // The limit of memory reserves some, so it is set only after the previous run has been dropped.
     if let Some(run) = model.place.activity.run_mut() {
         run.fit(&model.visitor, &model.surface, &model.services);
-        run.tracking = Tracking::Off;
+        run.timeline.track_real_time(false);
     }
     // Today's challenge must not open by itself after the visitor has gone elsewhere.
     Rc::make_mut(&mut model.visitor.course).review_state.wants_daily = false;
@@ -203,7 +202,7 @@ fn take_snapshot(model: &mut Model) -> Snapshot {
     // A save that is still to come would save the next run.
     model.effects.retain(|effect| *effect != Effect::SaveRun);
     let rejoins = bookmark.kind == Kind::Live && !bookmark.has_run();
-    let is_small = |run: &Run| run.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT;
+    let is_small = |run: &Run| run.timeline.player().timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT;
     let is_kept = model.place.activity.run().is_none_or(is_small) && !rejoins;
     // A copy has none of the player's reserved memory.
     let place = is_kept.then(|| Rc::new((model.visit.here.clone(), model.place.clone())));
@@ -216,8 +215,8 @@ fn end_moment(model: &mut Model) {
         model.place.screen.library_tab().is_some() || model.page().comparison_shown().is_some();
     if let Some(run) = model.place.activity.run_mut() {
         run.hovered = None;
-        run.is_batching = false;
-        run.playback.held = false;
+        run.timeline.set_batching(false);
+        run.timeline.playback_mut().held = false;
     }
     let screen = &mut model.place.screen;
     screen.notice = None;

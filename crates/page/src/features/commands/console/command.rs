@@ -33,6 +33,7 @@ use crate::script::parse::parse_lines;
 use crate::script::{self, Error, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
+use crate::timeline;
 use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::words::language::phrase;
 
@@ -109,10 +110,10 @@ fn run_script_line(
     spelling: &str,
     entrance: Entrance,
 ) -> Result<(), Failure> {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let parsed = match entrance.manner {
         Manner::Managed => pasting::parse_after_queue(run, text),
-        Manner::Exact => parse(&run.player.checked().cluster, text),
+        Manner::Exact => parse(&run.timeline.player().checked().cluster, text),
     };
     let lines = match parsed {
         Ok(lines) => lines,
@@ -187,9 +188,9 @@ fn run_parsed(
     entrance: Entrance,
 ) -> Result<(), String> {
     if let Some(lesson) = role.lesson() {
-        lines
-            .iter_mut()
-            .for_each(|line| requests::fit_typed(lesson, &run.player.checked().cluster, text, line));
+        lines.iter_mut().for_each(|line| {
+            requests::fit_typed(lesson, &run.timeline.player().checked().cluster, text, line)
+        });
     }
     if lines.iter().all(|line| matches!(line, Line::Act(_))) {
         return run_command(run, role, cx, text, spelling, lines, entrance);
@@ -254,13 +255,14 @@ fn run_command(
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn report_mistake(run: &mut Run, role: &Role, cx: &mut Context, text: &str, error: Error) -> String {
     let fault = ErrorSpan { column: error.column, length: error.length };
-    let correction = describe_correction(mistakes::of_syntax(&run.player.checked().cluster, text, &error));
+    let correction =
+        describe_correction(mistakes::of_syntax(&run.timeline.player().checked().cluster, text, &error));
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
     let similar =
         (is_unknown && correction.is_none()).then(|| search::best_match(&cx.page(run, role), text)).flatten();
     let message = correction.unwrap_or_else(|| error.describe(text));
     if cx.screen.tool() != Some(Tool::Commands) {
-        run.caption.refuse(run.now, &message);
+        run.timeline.refuse(&message);
     }
     let reply = CommandReply::Mistake(Some(fault), message.clone());
     run.list_command(Unrecorded::of_text(Author::Typed, text, reply));
@@ -305,12 +307,12 @@ fn perform(
     statements: &mut Vec<Statement>,
 ) -> Result<Done, String> {
     lessons::consequence::finish_delivery(run);
-    if run.is_seeking_far() && !matches!(line, Line::Run(_) | Line::Help(_)) {
-        run.complete_seek();
+    if run.timeline.is_seeking_far() && !matches!(line, Line::Run(_) | Line::Help(_)) {
+        run.timeline.complete_seek();
     }
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         run.last_statement =
-            LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
+            LastStatement { asker: run.last_statement.asker, ..LastStatement::since(run.timeline.player()) };
     }
     // A statement is resolved when it is applied.
     if !matches!(line, Line::Act(_) | Line::At { .. }) {
@@ -318,24 +320,28 @@ fn perform(
     }
     match line {
         Line::Act(statement) => statements.push(statement),
-        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if run.is_live() => {
+        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if run.timeline.is_live() => {
             return Err(phrase!("console.real_time").to_string());
         }
-        Line::Run(span) => go_to(run, role, cx, run.seek_goal().unwrap_or(run.now) + span),
+        Line::Run(span) => {
+            go_to(run, role, cx, run.timeline.seek_goal().unwrap_or(run.timeline.now()) + span)
+        }
         Line::RunUntil { condition, within } => {
             run_until(run, role, cx, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))?
         }
         Line::Step(events) => step(run, role, cx, events),
-        Line::At { time, .. } if time < run.now => {
+        Line::At { time, .. } if time < run.timeline.now() => {
             return Err(phrase!("console.past", time = clock::seconds(time)).to_string());
         }
         Line::At { time, line, .. } => {
             go_to(run, role, cx, time);
             if line.is_some() {
-                run.complete_seek();
+                run.timeline.complete_seek();
             }
             match line {
-                Some(_) if run.seek_goal().is_some() => return Err(phrase!("console.far").to_string()),
+                Some(_) if run.timeline.seek_goal().is_some() => {
+                    return Err(phrase!("console.far").to_string());
+                }
                 Some(line) => return perform(run, role, cx, *line, statements),
                 None => {}
             }
@@ -346,7 +352,7 @@ fn perform(
         Line::Given(given) => return set_initial_state(run, role, cx, given),
         Line::Saved(_) => return Err(phrase!("console.real_run").to_string()),
         Line::Expect(condition) => {
-            let found = run.last_statement.check(&run.player, &condition);
+            let found = run.last_statement.check(run.timeline.player(), &condition);
             return found
                 .map(|()| Done::Held)
                 .map_err(|found| phrase!("console.fails", found = found).to_string());
@@ -362,20 +368,22 @@ pub(crate) fn print_line(run: &mut Run, line: LineContent) {
 
 /// Lets time pass until this moment, and runs the waiting commands on the way.
 pub(crate) fn go_to(run: &mut Run, role: &mut Role, cx: &mut Context, time: Time) {
-    commands::release_until(run, role, cx, time);
-    run.seek_towards(Moment::end_of(time));
-    run.caption.allow_replacement();
-    run.sync();
+    timeline::jump(run, |run| {
+        commands::release_until(run, role, cx, time);
+        run.timeline.expire_caption();
+        run.timeline.seek_towards(Moment::end_of(time));
+    });
 }
 
 fn step(run: &mut Run, role: &mut Role, cx: &mut Context, events: u64) {
-    run.pause_to_look();
+    run.timeline.pause_to_look();
     let mut left = events.min(MAX_STATEMENT_EVENTS);
-    while left > 0 && run.player.step() {
-        commands::release_during_jump(run, role, cx);
-        left -= 1;
-    }
-    run.sync();
+    timeline::jump(run, |run| {
+        while left > 0 && run.timeline.play_event() {
+            commands::release_during_jump(run, role, cx);
+            left -= 1;
+        }
+    });
 }
 
 fn run_until(
@@ -385,26 +393,27 @@ fn run_until(
     condition: &Condition,
     within: Micros,
 ) -> Result<(), String> {
-    let end = run.now + within;
+    let end = run.timeline.now() + within;
     let mut left = MAX_STATEMENT_EVENTS;
-    let mut found = run.last_statement.check(&run.player, condition);
-    while found.is_err() && left > 0 && run.player.next_at().is_some_and(|at| at <= end) {
-        run.player.step();
-        commands::release_during_jump(run, role, cx);
-        left -= 1;
-        found = run.last_statement.check(&run.player, condition);
-    }
-    run.caption.allow_replacement();
-    run.sync();
+    let mut found = run.last_statement.check(run.timeline.player(), condition);
+    timeline::jump(run, |run| {
+        while found.is_err() && left > 0 && run.timeline.player().next_at().is_some_and(|at| at <= end) {
+            run.timeline.play_event();
+            commands::release_during_jump(run, role, cx);
+            left -= 1;
+            found = run.last_statement.check(run.timeline.player(), condition);
+        }
+        run.timeline.expire_caption();
+    });
     found.map_err(|found| phrase!("console.late", found = found).to_string())
 }
 
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
 /// is open, the other servers start with the logs that they have now.
 fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Given) -> Result<Done, String> {
-    let present = starting_logs::read(&run.frame.cluster);
+    let present = starting_logs::read(&run.timeline.frame().cluster);
     let given = starting_logs::with_known_commands(given, &present);
-    if run.now > Time(0) && role.lesson().is_none() && run.script.is_none() {
+    if run.timeline.now() > Time(0) && role.lesson().is_none() && run.script.is_none() {
         let setup = starting_logs::setup(Some(run), &present, Some(given));
         let mut later = starting_logs::begin(setup, &present.table.down)?;
         later.name = cx.name_new_run(run);
@@ -418,13 +427,12 @@ fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Gi
     let mut setup = setup_for_new_run(run);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
-    let earlier = run.player.recording().acts.clone();
-    let is_at_beginning = run.latest == Time(0) && !run.player.recording().is_real();
+    let earlier = run.timeline.player().recording().acts.clone();
+    let is_at_beginning = run.timeline.latest() == Time(0) && !run.timeline.player().recording().is_real();
     start_new_run(run, role, cx, setup)?;
     if is_at_beginning {
         // Apply the earlier statements again, and skip any that the new initial state refuses.
-        earlier.iter().for_each(|act| _ = run.player.act_as(act.statement.clone(), act.line.clone()));
-        run.sync();
+        earlier.iter().for_each(|act| _ = run.timeline.act(act.statement.clone(), act.line.clone()));
     }
     Ok(Done::NewRun)
 }
@@ -433,7 +441,7 @@ fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Gi
 /// if time has passed in the run, or if the cluster shrinks.
 fn resized_setup(run: &Run, servers: u16) -> Setup {
     let mut setup = setup_for_new_run(run);
-    if run.latest > Time(0) || servers < setup.servers {
+    if run.timeline.latest() > Time(0) || servers < setup.servers {
         setup.given.clear();
     }
     Setup { servers, ..setup }
@@ -441,7 +449,7 @@ fn resized_setup(run: &Run, servers: u16) -> Setup {
 
 /// Returns the set-up from which a new run starts. That of real servers only fits their own run.
 fn setup_for_new_run(run: &Run) -> Setup {
-    let recording = run.player.recording();
+    let recording = run.timeline.player().recording();
     if recording.is_real() {
         Setup { servers: recording.setup.servers, ..Setup::default() }
     } else {
@@ -453,7 +461,7 @@ fn setup_for_new_run(run: &Run) -> Setup {
 fn start_new_run(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup) -> Result<Done, String> {
     let player = Player::new(setup).map_err(|refused| refused.to_string())?;
     // At time 0, the lines of one set-up are still arriving.
-    let is_worth_keeping = run.latest > Time(0)
+    let is_worth_keeping = run.timeline.latest() > Time(0)
         && run.script.is_none()
         && autosave::has_own_statements(&cx.page(run, role))
         && autosave::needs_saving(&cx.page(run, role));
@@ -463,7 +471,7 @@ fn start_new_run(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup)
 
 /// Goes on with `player` in the same place. If the open run is worth keeping, it is saved, and the new one gets another name.
 fn replace_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player, is_worth_keeping: bool) {
-    let was_real = run.player.recording().is_real();
+    let was_real = run.timeline.player().recording().is_real();
     let earlier_run = is_worth_keeping.then(|| autosave::copy_for_storage(run));
     let dropped = run.stage.queue.describe_dropping();
     branches::replace_run(run, role, cx, |run, role, cx| loading::begin_with(run, role, cx, player));

@@ -18,7 +18,7 @@ use crate::words;
 
 /// Applies an edit to the command line.
 pub fn edit(run: &mut Run, role: &Role, cx: &mut Context, edit: Edit) {
-    let cluster = &run.frame.cluster;
+    let cluster = &run.timeline.frame().cluster;
     let console = Rc::make_mut(&mut cx.screen.field);
     let history = &cx.visitor.input_history.lines;
     match edit {
@@ -49,7 +49,7 @@ pub fn edit(run: &mut Run, role: &Role, cx: &mut Context, edit: Edit) {
 /// Copies the transcript to the clipboard, under a line that names the rules that are off.
 fn copy(run: &mut Run, cx: &mut Context) {
     run.transcript.is_copied = true;
-    let mark = words::modified(run.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
+    let mark = words::modified(run.timeline.frame().cluster.rules).map(|mark| format!("# {mark}\n"));
     cx.effects.push(Effect::Copy(mark.unwrap_or_default() + &run.transcript.to_text()));
 }
 

@@ -39,7 +39,7 @@ pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entranc
     let paste = paste::read_all(command::without_slash(text));
     let answers = paste.answers;
     let is_one_line = paste.lines.len() + paste.problems.len() <= 1 && !text.contains('\n');
-    let can_run_now = is_one_line && !run.is_seeking_far();
+    let can_run_now = is_one_line && !run.timeline.is_seeking_far();
     if can_run_now && paste.problems.is_empty() && !paste.lines.iter().any(plan::is_greeting) {
         let line = paste.lines.first().map_or("", |line| &line.text);
         let spelling = if text.contains(';') { line } else { text };
@@ -77,7 +77,7 @@ pub(crate) fn run_rest(run: &mut Run, role: &mut Role, cx: &mut Context, entranc
 /// Returns the mistake of a line that names an unknown server or client. Which ones exist depends on the lines before
 /// it, and on the commands that were waiting, so this is checked just before the line runs.
 fn find_unknown_name(run: &Run, text: &str) -> Option<Mistake> {
-    let cluster = &run.player.checked().cluster;
+    let cluster = &run.timeline.player().checked().cluster;
     let text = command::without_slash(text);
     let error = parse_after_queue(run, text).err().filter(|_| page_commands::check(text).is_none())?;
     Some(mistakes::of_syntax(cluster, text, &error))
@@ -85,7 +85,7 @@ fn find_unknown_name(run: &Run, text: &str) -> Option<Mistake> {
 
 /// Like [`command::parse`], but a change of members may also name the servers that the changes before it will add.
 pub(crate) fn parse_after_queue(run: &Run, text: &str) -> Result<Vec<Line>, Error> {
-    let cluster = &run.player.checked().cluster;
+    let cluster = &run.timeline.player().checked().cluster;
     command::parse(cluster, text).or_else(|error| {
         let lines = crate::script::parse_typed(text)?;
         let mut names = command::known_names(cluster);
@@ -215,12 +215,12 @@ fn run_text(
 /// Runs the postponed lines if their seek has arrived. If it was stopped, or one of the lines fails, the rest goes back on the
 /// command line. Nothing is taken back, because the visitor has seen the lines before them take effect.
 pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance: Entrance) {
-    if run.seek_goal().is_some() {
+    if run.timeline.seek_goal().is_some() {
         return;
     }
     let mut texts = std::mem::take(&mut run.stage.postponed);
     let mut mistake = None;
-    if texts.first().is_some_and(|first| first.at != run.now) {
+    if texts.first().is_some_and(|first| first.at != run.timeline.now()) {
         mistake = Some(Mistake::new(None, phrase!("paste.interrupted").to_string()));
     }
     while mistake.is_none() && !texts.is_empty() {
@@ -258,7 +258,7 @@ fn run_lines(
     // A paste is one undo step, unless its own `undo` needs a step for each line.
     let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
     for (index, line) in lines.iter().enumerate() {
-        if let Some(at) = run.seek_goal().filter(|_| run.is_seeking_far()) {
+        if let Some(at) = run.timeline.seek_goal().filter(|_| run.timeline.is_seeking_far()) {
             let step_scope = if index == 0 { StepScope::Empty } else { run.step_scope };
             let rest = PostponedLines { lines: lines[index..].into(), at, progress, step_scope };
             run.stage.postponed.push(Rc::new(rest));

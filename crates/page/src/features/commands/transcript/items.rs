@@ -26,7 +26,7 @@ type Position = (Time, EventId);
 
 /// Returns all items. The commands are in the order in which they were entered, even if some ran later, or still wait.
 pub(super) fn list(page: &RunPage) -> Vec<Item> {
-    let playhead = (page.run.now, last_event_id(&page.run.player));
+    let playhead = (page.run.timeline.now(), last_event_id(page.run.timeline.player()));
     let mut items = Vec::new();
     let mut reached: Option<Position> = None;
     for (position, item) in list_lines(page) {
@@ -48,7 +48,7 @@ fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
     // A story's later commands would give its end away.
     let lines = Vec::from_iter(page.run.listing().list().filter(|it| !(it.is_later && is_story)));
     let locate = |at: Time| {
-        let events = page.run.player.kept_events();
+        let events = page.run.timeline.player().kept_events();
         let before = &events[..events.partition_point(|event| event.at < at)];
         (at, before.last().map_or(EventId(0), |event| event.id))
     };
@@ -57,7 +57,8 @@ fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
         queued.extend(line.queued_at.map(|at| (line.rank, locate(at), of_line(page, line))));
     }
     for waiting in page.run.stage.queue.commands().take(MAX_WAITING_ITEMS) {
-        let rank = Rank::of_queued(page.run.player.recording(), waiting.entered_at, waiting.line.turn);
+        let rank =
+            Rank::of_queued(page.run.timeline.player().recording(), waiting.entered_at, waiting.line.turn);
         queued.push((rank, locate(waiting.entered_at), of_waiting(page.run, waiting)));
     }
     queued.sort_by_key(|(rank, ..)| *rank);
@@ -121,7 +122,7 @@ fn of_line(page: &RunPage, line: &Listed) -> Item {
         Source::Output(output) => (Content::Output((*output).clone()), None),
         Source::Unrecorded(_) => (describe_command(page, line), None),
         Source::Recorded(recorded) => {
-            (describe_command(page, line), answers::find_event(&page.run.player, recorded.last()))
+            (describe_command(page, line), answers::find_event(page.run.timeline.player(), recorded.last()))
         }
     };
     let moment = event.map_or(SeekTarget::Moment(line.at), SeekTarget::Event);
@@ -176,14 +177,14 @@ fn describe_press(statement: &Statement) -> Option<Phrase> {
 
 /// Counts the elections that were won up to the playhead.
 pub(super) fn count_elections(run: &Run) -> usize {
-    let last = last_event_id(&run.player);
-    let lanes = run.player.timeline().lanes.values();
+    let last = last_event_id(run.timeline.player());
+    let lanes = run.timeline.player().timeline().lanes.values();
     lanes.map(|lane| lane.crowns.partition_point(|(event, _)| *event <= last)).sum()
 }
 
 /// Returns the items for what happened by itself after `from` and up to `to`, in the order of their events.
 fn describe_interval(run: &Run, from: Position, to: Position) -> Vec<Item> {
-    let elections = describe_elections(run.player.timeline(), from, to);
+    let elections = describe_elections(run.timeline.player().timeline(), from, to);
     let mut items = Vec::from_iter(elections.into_iter().chain(describe_expiries(run, from, to)));
     items.sort_by_key(
         |item| if let Some(SeekTarget::Event(event)) = item.moment { Some(event) } else { None },
@@ -193,8 +194,8 @@ fn describe_interval(run: &Run, from: Position, to: Position) -> Vec<Item> {
 
 /// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
 fn describe_expiries(run: &Run, from: Position, to: Position) -> Option<Item> {
-    let later =
-        facts::recent_expiries(&run.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
+    let later = facts::recent_expiries(&run.timeline.frame().cluster)
+        .skip_while(|it| (it.at, EventId(it.event)) <= from);
     let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
     let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
     let sentence = effects::describe_expiries(&expiries).to_string();

@@ -32,7 +32,7 @@ pub(super) fn report_changes(
     });
     let overtaken: BTreeSet<ItemKey> =
         before[..newest_answered.unwrap_or(0)].iter().map(|it| it.key).collect();
-    let listing = Listing::of(&run.player, &run.output, run.now);
+    let listing = Listing::of(run.timeline.player(), &run.output, run.timeline.now());
     let lines: BTreeMap<ItemKey, Listed> = listing.list().map(|line| (line.key, line)).collect();
     let transcript = &mut run.transcript;
     let mut news = Vec::new();

@@ -26,13 +26,13 @@ pub(super) fn run(player: &Player, text: &str) -> Result<(Vec<Timed>, Micros), S
 
 fn list_inserted(cx: &mut Context, player: &Player, text: &str) -> Result<(Vec<Timed>, Micros), String> {
     let (mut copy, mut span) = run_on_copy(cx, player, text, Manner::Managed)?;
-    let end = copy.now + MAX_INSERTED_TIME;
+    let end = copy.timeline.now() + MAX_INSERTED_TIME;
     commands::release_until(&mut copy, &mut Role::FreePlay, cx, end);
     // Only a later line of the demo may bring the leader back. Until then, the clients look for one themselves.
     if !copy.stage.queue.is_empty() {
         (copy, span) = run_on_copy(cx, player, text, Manner::Exact)?;
     }
-    let acts = copy.player.recording().acts.from(player.recording().acts.len());
+    let acts = copy.timeline.player().recording().acts.from(player.recording().acts.len());
     Ok((acts.cloned().collect(), span))
 }
 
@@ -46,13 +46,17 @@ fn run_on_copy(
     let pasted = paste::read(command::without_slash(text)).map_err(|it| describe(Mistake::from(it)))?;
     for text in pasted.lines.iter().map(|line| &line.text) {
         let parsed = pasting::parse_after_queue(&copy, text).map_err(|error| {
-            describe(mistakes::of_syntax_without_help(&copy.player.checked().cluster, text, &error))
+            describe(mistakes::of_syntax_without_help(
+                &copy.timeline.player().checked().cluster,
+                text,
+                &error,
+            ))
         })?;
         for lines in parsed.chunk_by(|one, next| matches!((one, next), (Line::Act(_), Line::Act(_)))) {
             if let [Line::Run(span)] = lines[..]
                 && span <= MAX_INSERTED_TIME
             {
-                let end = copy.now + span;
+                let end = copy.timeline.now() + span;
                 command::go_to(&mut copy, &mut Role::FreePlay, cx, end);
                 continue;
             }
@@ -63,7 +67,7 @@ fn run_on_copy(
             commands::execute(&mut copy, &mut Role::FreePlay, cx, line, manner)?;
         }
     }
-    let span = copy.now - player.now();
+    let span = copy.timeline.now() - player.now();
     Ok((copy, span))
 }
 

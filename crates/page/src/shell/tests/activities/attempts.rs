@@ -52,7 +52,7 @@ const WAYS_OUT: [fn(&mut Tab); 8] = [
 fn an_attempt_is_there_again_after_every_way_out() {
     for (address, line) in TASKS {
         let begun = open_and_type(address, &[line]);
-        let recording = begun.model.run().player.recording().clone();
+        let recording = begun.model.run().timeline.player().recording().clone();
         assert_eq!(count_actions(&begun), 1, "{address}");
         for (nth, leave) in WAYS_OUT.iter().enumerate() {
             let mut tab = begun.clone();
@@ -62,7 +62,7 @@ fn an_attempt_is_there_again_after_every_way_out() {
             }
             tab.click_link(address);
             assert_eq!(count_actions(&tab), 1, "{address}, way {nth}");
-            assert_eq!(*tab.model.run().player.recording(), recording, "{address}, way {nth}");
+            assert_eq!(*tab.model.run().timeline.player().recording(), recording, "{address}, way {nth}");
         }
     }
 }

@@ -161,7 +161,7 @@ fn a_run_that_is_too_long_for_a_snapshot_comes_back_from_its_bookmark() {
     }
     tab.send(TimeAction::Speed(0));
     let own = describe(&tab.model);
-    assert!(tab.model.run().player.timeline().last().0 > 3_000);
+    assert!(tab.model.run().timeline.player().timeline().last().0 > 3_000);
     tab.click_link("#scenario=crash");
     tab.go_back();
     assert_eq!(describe(&tab.model), own);
@@ -188,6 +188,6 @@ fn undo_and_redo_go_between_a_new_run_and_the_one_before() {
     tab.send(OpenAction::FreshCluster(3));
     for (step, servers) in [(BranchAction::Undo, 5), (BranchAction::Redo, 3), (BranchAction::Undo, 5)] {
         tab.send(Action::Branch(step));
-        assert_eq!(tab.model.run().frame.cluster.machines.len(), servers);
+        assert_eq!(tab.model.run().timeline.frame().cluster.machines.len(), servers);
     }
 }

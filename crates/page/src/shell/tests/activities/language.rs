@@ -22,9 +22,9 @@ fn only_a_reload_in_the_same_language_keeps_the_sentence() {
     let mut tab = Tab::open("");
     tab.send(SeekAction::Step(Direction::Onward));
     tab.reload();
-    assert!(tab.model.run().guide.shows_events);
-    let moment = tab.model.run().moment();
+    assert!(tab.model.run().timeline.shows_event());
+    let moment = tab.model.run().timeline.moment();
     tab.change_language();
-    assert!(!tab.model.run().guide.shows_events);
-    assert_eq!(tab.model.run().moment(), moment);
+    assert!(!tab.model.run().timeline.shows_event());
+    assert_eq!(tab.model.run().timeline.moment(), moment);
 }

@@ -442,8 +442,8 @@ fn the_clicker_lets_an_election_finish_and_says_when_it_will_return() {
         if find_way_back(&tab.model.run_page()).is_none() {
             break;
         }
-        assert!(!tab.model.run().frame.cluster.settings.timers);
-        said.clone_from(&tab.model.run().caption.told.text);
+        assert!(!tab.model.run().timeline.frame().cluster.settings.timers);
+        said.clone_from(&tab.model.run().timeline.caption().told.text);
         tab.send(Action::GoToStop(Onward));
     }
     assert!(

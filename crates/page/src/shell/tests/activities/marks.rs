@@ -228,9 +228,9 @@ fn a_solution_with_captions_has_the_events_that_were_graded() {
         send(&mut tab, MarksAction::OpenSolution(position));
         let captions = grade.actions + 2;
         tab.send(StoryAction::GoTo(captions));
-        tab.model.run_mut().finish_seek();
+        tab.model.run_mut().timeline.finish_seek();
         assert_eq!(
-            tab.model.run().player.events().len(),
+            tab.model.run().timeline.player().events().len(),
             graded.events().len() + captions,
             "{}",
             challenge.id

@@ -40,7 +40,7 @@ fn find_next_button(model: &Model) -> Option<Action> {
             .msg
         }
         Narrator::Script => {
-            stops::of_script(model.run().script.as_ref()?, model.run().runs_script()).next.msg
+            stops::of_script(model.run().script.as_ref()?, model.run().timeline.runs_script()).next.msg
         }
         Narrator::Puzzle => stops::of_puzzles(model.page().puzzles()?, false).next.msg,
         Narrator::Card | Narrator::Case => None,
@@ -61,7 +61,7 @@ fn opening_and_closing_panels_in_any_order_keeps_play_or_pause() {
                 }
                 let played = order.map(|msg| {
                     update(&mut model, msg.clone());
-                    model.run().playback.playing
+                    model.run().timeline.playback().playing
                 });
                 assert_eq!(played, [false, false, false, is_playing], "{order:?}");
             }
@@ -132,12 +132,24 @@ fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
             tab.model.surface.is_presenting |= is_presenting;
             tab.send(PageAction::Dismiss);
             let stop = describe(&tab.model);
-            let acted_at = tab.model.run().now;
-            let running =
-                *tab.model.run().frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
+            let acted_at = tab.model.run().timeline.now();
+            let running = *tab
+                .model
+                .run()
+                .timeline
+                .frame()
+                .cluster
+                .machines
+                .iter()
+                .find(|(_, it)| it.is_running())
+                .unwrap()
+                .0;
             tab.send(Command::Pressed(Statement::Kill(running)));
             assert_eq!(find_way_back(&tab.model.run_page()), Some(acted_at), "{name}");
-            assert!(!(is_presenting && tab.model.run().playback.playing), "{name}: the class can predict");
+            assert!(
+                !(is_presenting && tab.model.run().timeline.playback().playing),
+                "{name}: the class can predict"
+            );
             let mut reloaded = tab.clone();
             reloaded.reload();
             reloaded.send(Input::ReducedMotion(true));

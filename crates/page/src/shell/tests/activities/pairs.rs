@@ -47,7 +47,8 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
             // The presenter view is the visitor's, so it stays.
             assert!(tab.model.surface.is_presenting || !used.model.surface.is_presenting, "{pair}");
             tab.model.surface.is_presenting = fresh_tab.model.surface.is_presenting;
-            let servers = |tab: &Tab| tab.model.activity().run().map(|run| run.frame.cluster.machines.len());
+            let servers =
+                |tab: &Tab| tab.model.activity().run().map(|run| run.timeline.frame().cluster.machines.len());
             assert_eq!(servers(&tab), servers(fresh_tab), "{pair}");
             assert_eq!(&describe_fully(&tab), expected, "{pair}");
 
@@ -127,7 +128,7 @@ fn a_reload_keeps_each_stop_of_a_lesson() {
         let mut tab = Tab::open(&format!("#lesson={id}"));
         tab.send(PageAction::Present);
         while tab.model.page().lesson().map(|lesson| &lesson.link).is_some_and(|link| link.file == id) {
-            play_until(&mut tab.model, |model| !model.run().playback.playing);
+            play_until(&mut tab.model, |model| !model.run().timeline.playback().playing);
             tab.send(LessonAction::Pick(ServerId(4)));
             let mut reloaded = tab.clone();
             reloaded.reload();
@@ -175,9 +176,10 @@ fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation
         reloaded.reload();
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}");
 
-        play_until(&mut tab.model, |model| !model.run().playback.playing);
+        play_until(&mut tab.model, |model| !model.run().timeline.playback().playing);
         play_until(&mut reloaded.model, |model| {
-            !model.run().playback.playing || model.run().now > tab.model.run().now
+            !model.run().timeline.playback().playing
+                || model.run().timeline.now() > tab.model.run().timeline.now()
         });
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, played on");
         reloaded.reload();

@@ -27,11 +27,11 @@ fn a_line_that_starts_another_run_meets_the_lock_of_its_button() {
         let mut tab = start.clone();
         enter(&mut tab, line);
         assert_eq!(
-            tab.model.run().player.recording().setup,
-            start.model.run().player.recording().setup,
+            tab.model.run().timeline.player().recording().setup,
+            start.model.run().timeline.player().recording().setup,
             "{line}"
         );
-        assert!(tab.model.run().latest >= start.model.run().latest, "{line}");
+        assert!(tab.model.run().timeline.latest() >= start.model.run().timeline.latest(), "{line}");
     }
 }
 
@@ -58,12 +58,9 @@ fn a_line_stays_in_the_field_while_its_run_loads() {
             tab.model.place.screen.notice.clone().map(|notice| notice.text),
             Refusal::Loading(awaited).describe()
         );
-        assert!(
-            tab.model
-                .activity()
-                .run()
-                .is_none_or(|run| run.stage.queue.is_empty() && run.player.recording().acts.is_empty())
-        );
+        assert!(tab.model.activity().run().is_none_or(
+            |run| run.stage.queue.is_empty() && run.timeline.player().recording().acts.is_empty()
+        ));
     }
 }
 
@@ -78,7 +75,10 @@ fn a_command_leaves_a_puzzle_for_the_visitors_run_but_play_does_not() {
         );
         tab.send(find_in_palette(&tab, "set prevote=on").unwrap());
         assert_eq!(tab.model.page().policy().owner(), Owner::Visitor);
-        assert_eq!(tab.model.run().player.recording().acts[0].statement.to_string(), "set prevote=on");
+        assert_eq!(
+            tab.model.run().timeline.player().recording().acts[0].statement.to_string(),
+            "set prevote=on"
+        );
     }
 }
 

@@ -142,7 +142,7 @@ fn a_what_if_returns_to_a_run_without_captions_and_leaves_it_unchanged() {
         if direction == Direction::Onward {
             tab.send(NEXT);
         }
-        let stop = tab.model.run().player.time_and_event_count();
+        let stop = tab.model.run().timeline.player().time_and_event_count();
         type_line(&mut tab, "kill S3");
         assert_eq!(statements(&tab.clone().open_beside().model), ["kill S1"]);
         // The other tab saves the run at its story.
@@ -152,7 +152,7 @@ fn a_what_if_returns_to_a_run_without_captions_and_leaves_it_unchanged() {
         assert!(find_way_back(&tab.model.run_page()).is_some());
         press_until(&mut tab, Direction::Onward, |tab| find_way_back(&tab.model.run_page()).is_none());
         assert_eq!(statements(&tab.model), ["kill S1"]);
-        assert_eq!(tab.model.run().player.time_and_event_count(), stop);
+        assert_eq!(tab.model.run().timeline.player().time_and_event_count(), stop);
         assert_eq!(stored_names(&tab), ["Run 1"]);
     }
 }
@@ -241,7 +241,7 @@ fn the_clicker_starts_the_timers_of_a_step_only_until_its_what_if_is_undone() {
         }
         tab.send(Input::ReducedMotion(true));
         tab.send(Action::GoToStop(Direction::Onward));
-        assert_eq!(tab.model.run().player.checked().cluster.settings.timers, !is_undone);
+        assert_eq!(tab.model.run().timeline.player().checked().cluster.settings.timers, !is_undone);
         assert_eq!(stored_names(&tab).is_empty(), is_undone);
     }
 }

@@ -90,7 +90,7 @@ fn an_unchanged_file_opens_as_the_run_that_it_made_before() {
     ] {
         let open = |tab: &mut Tab| {
             drop_file(tab, file, text);
-            while tab.model.run().runs_script() {
+            while tab.model.run().timeline.runs_script() {
                 tab.send(Msg::Frame(16.0));
             }
             tab.model.run().name.clone()

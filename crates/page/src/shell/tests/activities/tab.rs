@@ -43,14 +43,8 @@ pub(super) struct Tab {
 
 impl Clone for Tab {
     fn clone(&self) -> Tab {
-        let mut model = self.model.clone();
-        // Copies of a model share this log.
-        if let Some(run) = model.place.activity.run_mut() {
-            run.operation_log = Default::default();
-            run.operation_log.0.borrow_mut().sync(run.player.events());
-        }
         Tab {
-            model,
+            model: self.model.clone(),
             storage: Rc::new((*self.storage).clone()),
             download: self.download.clone(),
             history: self.history.clone(),

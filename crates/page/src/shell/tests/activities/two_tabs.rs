@@ -202,7 +202,7 @@ impl RandomVisit {
         let had_error = tab.model.activity().run().is_some_and(|run| run.save_error.is_some());
         let is_asking = lectures::is_asking(&tab.model);
         perform(tab, act.clone());
-        self.shown.extend(tab.model.activity().run().map(|run| run.player.recording().clone()));
+        self.shown.extend(tab.model.activity().run().map(|run| run.timeline.player().recording().clone()));
         let after = Holdings::of(&self.tabs);
         check_nothing_is_overwritten(&before, &after, &act, &open_before);
         check_nothing_comes_back(&before, &after, &act);
@@ -232,7 +232,7 @@ impl RandomVisit {
                 phrase!("message.open", run = show_name(&name)).to_string(),
                 "{text}"
             );
-            assert!(self.shown.contains(reader.model.run().player.recording()), "{text}");
+            assert!(self.shown.contains(reader.model.run().timeline.player().recording()), "{text}");
             assert_eq!(
                 find_tags(&saved_run::write(reader.model.run())),
                 find_tags(&text),

@@ -49,7 +49,9 @@ fn make_random_run(seed: u64) -> Tab {
     enter(&mut tab, "set x 1");
     for _ in 0..12 {
         match pick(8) {
-            0 | 1 => tab.send(SeekAction::ToTime(Time(tab.model.run().latest.0 / 8 * pick(8) as u64))),
+            0 | 1 => {
+                tab.send(SeekAction::ToTime(Time(tab.model.run().timeline.latest().0 / 8 * pick(8) as u64)))
+            }
             2 => tab.send(Command::Button(Action::Write)),
             3 => tab.send(BranchAction::Open(pick(3) as u32)),
             _ => enter(&mut tab, LINES[pick(LINES.len())]),
@@ -73,7 +75,8 @@ fn describe_branch(recording: &Recording, end: Time, queue: &Queue) -> String {
 /// Describes a run without the help of its stored form.
 fn describe_run(tab: &Tab) -> String {
     let run = tab.model.run();
-    let mut text = describe_branch(run.player.recording(), run.latest, &run.stage.queue);
+    let mut text =
+        describe_branch(run.timeline.player().recording(), run.timeline.latest(), &run.stage.queue);
     for branch in run.branches.all.iter() {
         text += &format!("{} {} from {:?}, {}\n", branch.id, branch.name, branch.left, branch.is_what_if);
         if branch.id != run.branches.open {
@@ -81,7 +84,7 @@ fn describe_run(tab: &Tab) -> String {
                 &format!("at {}: {}", branch.now, describe_branch(&branch.run, branch.latest, &branch.queue));
         }
     }
-    text + &format!("open: {} at {}", run.branches.open, run.moment())
+    text + &format!("open: {} at {}", run.branches.open, run.timeline.moment())
 }
 
 fn share(tab: &mut Tab, presses: impl IntoIterator<Item = ShareAction>) -> Tab {

@@ -15,7 +15,7 @@ fn doing_the_task_reaches_the_goal() {
     enter_line(&mut model, "run until leader S4");
     assert!(matches!(model.open_lesson().at.reached, Some(Ok((grade, None))) if grade.actions == 1));
     assert_eq!(step_outcome(&model, "make-one-lead"), Some(StepOutcome::Right));
-    assert!(!model.run().playback.playing, "play stops where the goal is reached");
+    assert!(!model.run().timeline.playback().playing, "play stops where the goal is reached");
 }
 
 #[test]
@@ -27,29 +27,29 @@ fn the_next_step_continues_from_the_solution() {
     enter_line(&mut model, "kill S2");
     learn(&mut model, LessonAction::Next);
     learn(&mut model, LessonAction::Skip);
-    assert_eq!(model.run().now, straight.run().now);
-    assert_eq!(model.run().player.recording(), straight.run().player.recording());
+    assert_eq!(model.run().timeline.now(), straight.run().timeline.now());
+    assert_eq!(model.run().timeline.player().recording(), straight.run().timeline.player().recording());
     learn(&mut model, LessonAction::Back);
     assert_eq!(model.open_lesson().at.step, 3);
     learn(&mut model, LessonAction::Skip);
-    assert!(model.run().frame.cluster.machines.values().all(|machine| machine.host.is_some()));
+    assert!(model.run().timeline.frame().cluster.machines.values().all(|machine| machine.host.is_some()));
 }
 
 #[test]
 fn acting_outside_a_task_takes_over_the_run_until_the_learner_returns() {
     let mut model = lesson("a-candidate-asks-for-votes");
     learn(&mut model, LessonAction::Skip);
-    let there = model.run().now;
+    let there = model.run().timeline.now();
     enter_line(&mut model, "kill S1");
     assert!(model.page().is_away());
     assert_eq!(model.run().name, "Leader election, step 2");
     assert!(model.effects.contains(&Effect::SaveRun), "the run is the reader's own, and is kept");
     learn(&mut model, LessonAction::ComeBack);
     assert!(!model.page().is_away() && model.open_lesson().at.shown);
-    assert_eq!(model.run().now, there);
-    assert!(model.run().frame.cluster.machines.values().all(|machine| machine.host.is_some()));
+    assert_eq!(model.run().timeline.now(), there);
+    assert!(model.run().timeline.frame().cluster.machines.values().all(|machine| machine.host.is_some()));
     learn(&mut model, LessonAction::TakeOver);
-    assert!(model.page().is_away() && model.run().now == there);
+    assert!(model.page().is_away() && model.run().timeline.now() == there);
 }
 
 #[test]

@@ -8,8 +8,8 @@ use crate::shell::update::{PageTurn, find_page_turn};
 
 /// Runs frames until playback pauses, and returns the time that took.
 fn watch_answer(model: &mut Model) -> f64 {
-    assert!(model.run().playback.playing, "time runs by itself");
-    play_until(model, |model| !model.run().playback.playing)
+    assert!(model.run().timeline.playback().playing, "time runs by itself");
+    play_until(model, |model| !model.run().timeline.playback().playing)
 }
 
 #[test]
@@ -30,12 +30,15 @@ fn playback_pauses_after_the_reply_even_if_the_goal_is_unmet() {
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "GET x");
     watch_answer(&mut model);
-    assert!(model.run().frame.cluster.clients.values().all(|client| client.open.is_none()));
+    assert!(model.run().timeline.frame().cluster.clients.values().all(|client| client.open.is_none()));
     assert_eq!(model.open_lesson().at.reached, None);
-    let leader = model.run().frame.cluster.leader().unwrap();
+    let leader = model.run().timeline.frame().cluster.leader().unwrap();
     enter_line(&mut model, &format!("kill {leader}"));
     watch_answer(&mut model);
-    assert!(model.run().frame.cluster.leader().is_some_and(|next| next != leader), "another one leads");
+    assert!(
+        model.run().timeline.frame().cluster.leader().is_some_and(|next| next != leader),
+        "another one leads"
+    );
 }
 
 #[test]
@@ -43,11 +46,11 @@ fn an_action_during_playback_applies_at_the_displayed_time() {
     let mut model = lesson("make-one-lead");
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "timeout S4");
-    let begin = model.run().now;
+    let begin = model.run().timeline.now();
     update(&mut model, Msg::Frame(50_000.0));
-    let there = model.run().now;
+    let there = model.run().timeline.now();
     enter_line(&mut model, "timeout S5");
-    assert_eq!(model.run().now, there, "nothing is skipped");
+    assert_eq!(model.run().timeline.now(), there, "nothing is skipped");
     assert!(there.0 < begin.0 + 10_000, "{there:?}");
     assert_eq!(model.place.screen.notice, None, "no other future was seen, so none is left behind");
     assert_eq!(model.open_lesson().at.actions, 2);
@@ -59,12 +62,18 @@ fn a_manual_delivery_is_animated() {
     learn(&mut model, LessonAction::Skip);
     learn(&mut model, LessonAction::Answer(Some(0)));
     let mut shares = Vec::new();
-    while model.run().playback.playing {
+    while model.run().timeline.playback().playing {
         update(&mut model, Msg::Frame(50_000.0));
-        let travelling =
-            model.run().segment.as_ref().and_then(|segment| segment.travelling(&model.run().player));
+        let travelling = model
+            .run()
+            .timeline
+            .segment()
+            .and_then(|segment| segment.travelling(model.run().timeline.player()));
         shares.extend(travelling.map(|(id, share)| {
-            assert!(model.run().frame.cluster.network.in_flight.contains_key(&id), "it is on its way");
+            assert!(
+                model.run().timeline.frame().cluster.network.in_flight.contains_key(&id),
+                "it is on its way"
+            );
             share
         }));
     }
@@ -94,11 +103,11 @@ fn a_challenge_stays_paused_between_simultaneous_actions() {
     let mut model = open(Link::challenge("outlive-two"));
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "kill S1");
-    assert!(!model.run().playback.playing);
+    assert!(!model.run().timeline.playback().playing);
     enter_line(&mut model, "kill S2");
-    assert!(!model.run().playback.playing);
+    assert!(!model.run().timeline.playback().playing);
     enter_line(&mut model, "SET x 2");
-    assert!(model.run().playback.playing);
+    assert!(model.run().timeline.playback().playing);
 }
 
 #[test]
@@ -134,7 +143,7 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     press(&mut model, 5);
     assert!(model.page().is_asking());
     assert_eq!(
-        model.run().caption.told.text,
+        model.run().timeline.caption().told.text,
         "S5 isn't one of the options. Choose one of the answers under the question."
     );
 }
@@ -183,8 +192,8 @@ fn requests_are_answered_after_taking_over_a_run() {
         enter_line(&mut model, line);
         assert!(model.page().is_away());
         watch_answer(&mut model);
-        assert!(model.run().frame.cluster.clients.values().all(|client| client.open.is_none()));
-        assert_eq!(model.run().segment, None);
+        assert!(model.run().timeline.frame().cluster.clients.values().all(|client| client.open.is_none()));
+        assert_eq!(model.run().timeline.segment(), None);
     }
     assert_eq!(super::super::stage::replies(&model)[0], "GET x → 1");
 }
@@ -214,7 +223,7 @@ fn every_task_can_be_solved_without_pressing_play() {
             }
             for line in &acts {
                 enter_line(&mut model, line);
-                play_until(&mut model, |model| !model.run().playback.playing);
+                play_until(&mut model, |model| !model.run().timeline.playback().playing);
             }
             let context = format!("{}, {}: {acts:?}", listed.id, listed.steps[step]);
             assert!(
@@ -263,9 +272,12 @@ fn a_dial_that_is_turned_too_little_leaves_its_goal_unmet() {
 #[test]
 fn the_picture_matches_the_text_without_a_wait_for_the_setup() {
     let mut model = open(Link::lesson("01-one-server", Some("question-1")));
-    assert_eq!(model.run().frame.cluster.leader(), Some(ServerId(1)));
+    assert_eq!(model.run().timeline.frame().cluster.leader(), Some(ServerId(1)));
     assert!(watch_answer(&mut model) < 1_000_000.0);
-    assert_eq!(model.run().frame.cluster.machines.values().filter(|machine| machine.is_running()).count(), 1);
+    assert_eq!(
+        model.run().timeline.frame().cluster.machines.values().filter(|machine| machine.is_running()).count(),
+        1
+    );
 }
 
 #[test]
@@ -274,6 +286,6 @@ fn a_request_in_a_challenge_is_answered_even_if_it_comes_too_early() {
     enter_line(&mut model, "kill S1");
     enter_line(&mut model, "SET x 2");
     watch_answer(&mut model);
-    assert!(model.run().frame.cluster.clients.values().all(|client| client.open.is_none()));
+    assert!(model.run().timeline.frame().cluster.clients.values().all(|client| client.open.is_none()));
     assert_eq!(model.open_lesson().at.reached, None);
 }

@@ -134,22 +134,22 @@ fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
         press_in_field(&mut model, "PageDown");
         model
     };
-    assert!(!crash_and_press("S5").run().frame.cluster.settings.timers);
+    assert!(!crash_and_press("S5").run().timeline.frame().cluster.settings.timers);
 
     let mut model = crash_and_press("S1");
     assert!(
-        model.run().frame.cluster.settings.timers
-            && !model.run().playback.playing
+        model.run().timeline.frame().cluster.settings.timers
+            && !model.run().timeline.playback().playing
             && !awaits_play(model.run())
     );
     assert_eq!(
-        model.run().caption.told.text,
+        model.run().timeline.caption().told.text,
         "The timers were off, so nobody could take over. They are running now."
     );
     let mut has_elected = false;
     for _ in 0..60 {
         if model.page().is_away() {
-            has_elected |= model.run().frame.cluster.leader().is_some();
+            has_elected |= model.run().timeline.frame().cluster.leader().is_some();
             press_in_field(&mut model, "PageDown");
         }
     }
@@ -202,7 +202,10 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
         let address = address::derive(&model.page());
         assert_eq!(address, own_link() + "&lesson=01-one-server&step=first");
         assert_eq!(
-            (&*model.open_lesson().lesson.as_ref().unwrap().title, model.run().frame.cluster.machines.len()),
+            (
+                &*model.open_lesson().lesson.as_ref().unwrap().title,
+                model.run().timeline.frame().cluster.machines.len()
+            ),
             ("Mine", 3)
         );
         send(&mut model, Action::Lesson(LessonAction::Explain("glossary", "term".into())));
@@ -294,7 +297,11 @@ fn back_hides_the_answer_that_next_has_shown() {
     model.set_presenting(true);
     learn(&mut model, LessonAction::Skip);
     let stop = |it: &Model| {
-        (it.run().player.time_and_event_count(), it.open_lesson().is_asking(), it.run().playback.playing)
+        (
+            it.run().timeline.player().time_and_event_count(),
+            it.open_lesson().is_asking(),
+            it.run().timeline.playback().playing,
+        )
     };
     let question = stop(&model);
     press_in_field(&mut model, "PageDown");

@@ -59,7 +59,7 @@ fn a_refused_action_lets_the_effect_of_the_earlier_one_play_on() {
     enter_line(&mut model, "add S4");
     enter_line(&mut model, "add S5");
     assert_eq!(answers::latest(&model.run_page())[0].result, "Not done:");
-    play_until(&mut model, |model| !model.run().playback.playing);
+    play_until(&mut model, |model| !model.run().timeline.playback().playing);
     enter_line(&mut model, "add S5");
     watch(&mut model);
     assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
@@ -99,8 +99,8 @@ fn a_task_offers_no_action_that_it_would_refuse() {
 fn a_solved_challenge_still_disables_the_buttons_that_its_front_matter_forbids() {
     let mut model = open(Link::challenge("two-leaders"));
     assert_solution_reaches_goal(&mut model, "two-leaders");
-    let offers =
-        story::offers(&model.run().frame.cluster).map(|offer| guide::adapt_offer(&model.run_page(), offer));
+    let offers = story::offers(&model.run().timeline.frame().cluster)
+        .map(|offer| guide::adapt_offer(&model.run_page(), offer));
     assert_eq!(offers.map(|offer| offer.statements.is_empty()), [false, true, false]);
 }
 
@@ -119,7 +119,7 @@ fn next_plays_the_remaining_notes_before_it_leaves_the_step() {
     let notes = model.open_lesson().step().unwrap().cues.clone().unwrap();
     let mut seen = Vec::new();
     while model.open_lesson().at.step == step {
-        play_until(&mut model, |model| !model.run().playback.playing);
+        play_until(&mut model, |model| !model.run().timeline.playback().playing);
         seen.extend(model.open_lesson().at.remark.clone());
         update(&mut model, Action::GoToStop(Direction::Onward));
     }

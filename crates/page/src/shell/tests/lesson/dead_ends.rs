@@ -35,7 +35,7 @@ fn a_write_that_only_the_crashed_leader_has_stored_is_too_late_too() {
     for line in ["SET x 2", "run until S1 last=3", "run 3ms", "kill S1"] {
         enter_line(&mut model, line);
     }
-    assert_eq!(model.run().frame.cluster.highest_applied().0, 2, "the write isn't committed");
+    assert_eq!(model.run().timeline.frame().cluster.highest_applied().0, 2, "the write isn't committed");
     let why = "S1 already has the command SET x 2 (entry 3) in its log, and it had to crash before that";
     assert_eq!(model.open_lesson().at.outlook.dead_end, Some(why.into()));
 }
@@ -44,7 +44,7 @@ fn a_write_that_only_the_crashed_leader_has_stored_is_too_late_too() {
 fn a_detour_gets_no_advice_to_reset() {
     let model = play(Link::challenge("replace-all-three"), &["add S4", "add S5"]);
     assert_eq!(model.open_lesson().at.outlook.dead_end, None);
-    let leader = &model.run().frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
+    let leader = &model.run().timeline.frame().cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
     assert_eq!(leader.configuration().voters.len(), 5, "time runs until each change is over");
 }
 
@@ -66,7 +66,7 @@ fn a_task_about_bob_sends_bobs_commands_to_his_side() {
     assert_eq!(play(link(), &[]).open_lesson().at.outlook.client, Some(ClientId(2)));
     let model = play(link(), &["SET x C"]);
     assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
-    let small_side = &model.run().frame.cluster.machines[&ServerId(1)];
+    let small_side = &model.run().timeline.frame().cluster.machines[&ServerId(1)];
     assert_eq!(small_side.disk.durable.log.last_index().0, 3, "only Ann's write reaches it");
     assert_eq!(play(link(), &["c3: SET x C @S3"]).open_lesson().at.reached, None);
 }
@@ -91,11 +91,11 @@ fn a_means_that_the_text_rules_out_is_refused() {
 fn play_says_why_nothing_happens_while_the_clock_is_off() {
     let mut model = play(Link::challenge("lose-an-uncommitted-write"), &[]);
     update(&mut model, TimeAction::PlayOrPause);
-    assert!(!model.run().playback.playing && model.open_lesson().at.outlook.is_clock_off);
+    assert!(!model.run().timeline.playback().playing && model.open_lesson().at.outlook.is_clock_off);
     assert!(
-        model.run().caption.told.text.starts_with("The clock is off"),
+        model.run().timeline.caption().told.text.starts_with("The clock is off"),
         "{}",
-        model.run().caption.told.text
+        model.run().timeline.caption().told.text
     );
 }
 
@@ -134,5 +134,8 @@ fn a_goal_that_held_before_the_task_began_does_not_count_when_the_run_is_replaye
     enter_line(&mut model, "timeout S3");
     update(&mut model, Command::Pressed(Statement::Settle(Vec::new())));
     watch(&mut model);
-    assert_eq!((model.run().frame.cluster.leader(), &model.open_lesson().at.reached), (None, &None));
+    assert_eq!(
+        (model.run().timeline.frame().cluster.leader(), &model.open_lesson().at.reached),
+        (None, &None)
+    );
 }

@@ -11,7 +11,7 @@ use crate::page_fixture;
 fn leaving_a_lesson_restores_the_previous_run() {
     let (mut model, leader) = with_a_leader();
     enter_line(&mut model, &format!("kill {leader}"));
-    let (name, now) = (model.run().name.clone(), model.run().now);
+    let (name, now) = (model.run().name.clone(), model.run().timeline.now());
     model.effects.clear();
     update(&mut model, LessonAction::Open(Link::lesson("05-replication", None)));
     assert!(
@@ -24,8 +24,8 @@ fn leaving_a_lesson_restores_the_previous_run() {
     assert_ne!(model.run().name, name);
     assert!(!needs_saving(&model.page()), "a lesson's run is not kept as anybody's");
     learn(&mut model, LessonAction::Leave);
-    assert_eq!((model.run().name.clone(), model.run().now), (name, now));
-    assert!(model.run().frame.cluster.machines[&leader].host.is_none());
+    assert_eq!((model.run().name.clone(), model.run().timeline.now()), (name, now));
+    assert!(model.run().timeline.frame().cluster.machines[&leader].host.is_none());
 }
 
 #[test]
@@ -49,21 +49,21 @@ fn a_failed_load_can_be_retried() {
 #[test]
 fn lesson_keys_open_the_list_if_no_lesson_is_open() {
     let (mut model, _) = with_a_leader();
-    let run = model.run().player.recording().clone();
+    let run = model.run().timeline.player().recording().clone();
     for learn in [LessonAction::Next, LessonAction::Back] {
         update(&mut model, Action::Escape);
         update(&mut model, Action::Lesson(learn));
-        assert_eq!((model.shows_only_course(), model.run().player.recording()), (true, &run));
+        assert_eq!((model.shows_only_course(), model.run().timeline.player().recording()), (true, &run));
     }
 }
 
 #[test]
 fn page_keys_move_by_lesson_step_or_else_by_event() {
     let (mut model, _) = with_a_leader();
-    model.run_mut().playback.reduced_motion = true;
-    let before = model.run().frame.event.clone();
+    model.run_mut().timeline.playback_mut().reduced_motion = true;
+    let before = model.run().timeline.frame().event.clone();
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert_ne!(model.run().frame.event, before);
+    assert_ne!(model.run().timeline.frame().event, before);
     let mut model = lesson("nobody-leads-yet");
     update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!(model.open_lesson().at.step, 1);

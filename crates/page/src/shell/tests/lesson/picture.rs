@@ -24,7 +24,7 @@ fn open_step(lesson: &str, step: &str) -> Model {
 fn logs_are_folded_unless_they_are_evidence() {
     let folded = |lesson, step| {
         let model = open_step(lesson, step);
-        folds_logs(model.open_lesson()).then(|| summarize_logs(&model.run().frame.cluster))
+        folds_logs(model.open_lesson()).then(|| summarize_logs(&model.run().timeline.frame().cluster))
     };
     assert_eq!(folded("02-leader-election", "nobody-leads-yet"), Some(LogSummary::Empty));
     assert_eq!(folded("13-reads", "whom-to-ask"), None, "the logs differ");
@@ -68,7 +68,7 @@ fn a_step_finds_its_subject_unless_its_author_names_one() {
 fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
     let list = |step| {
         let model = open_step("16-pre-vote", step);
-        let options = lessons::options::list(model.open_lesson(), &model.run().frame.cluster);
+        let options = lessons::options::list(model.open_lesson(), &model.run().timeline.frame().cluster);
         Vec::from_iter(options.iter().map(ToString::to_string)).join(" ")
     };
     assert_eq!(list("back-from-the-desert"), "");
@@ -80,7 +80,7 @@ fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
 #[test]
 fn clients_are_shown_before_they_ask() {
     let shown = |model: &Model| -> Vec<_> {
-        upcoming(model.open_lesson(), &model.run().frame.cluster)
+        upcoming(model.open_lesson(), &model.run().timeline.frame().cluster)
             .iter()
             .map(|request| (request.client.0, request.server))
             .collect()
@@ -92,7 +92,7 @@ fn clients_are_shown_before_they_ask() {
     assert_eq!(shown(&model), []);
 
     let model = open_step("13-reads", "through-the-log");
-    assert!(upcoming(model.open_lesson(), &model.run().frame.cluster)[0].is_task);
+    assert!(upcoming(model.open_lesson(), &model.run().timeline.frame().cluster)[0].is_task);
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
                 } else {
                     enter_line(&mut model, line);
                 }
-                play_until(&mut model, |model| !model.run().playback.playing);
+                play_until(&mut model, |model| !model.run().timeline.playback().playing);
             }
             assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
             solved += 1;
@@ -139,7 +139,7 @@ fn a_paused_lesson_still_reports_harm_after_later_events() {
     learn(&mut model, LessonAction::Answer(None));
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "run 50ms");
-    assert!(!model.run().throttled_frame.told.broken && shows_headline(&model.run_page()));
+    assert!(!model.run().timeline.throttled_frame().told.broken && shows_headline(&model.run_page()));
     assert_eq!(
         write_headline(&model.run_page(), &alarm::narrate(&model.run_page())),
         "S1 and S3 both became leader of term 1."
@@ -154,7 +154,7 @@ fn only_beginner_tasks_keep_the_plain_headline() {
         let mut model = open_step(lesson, step);
         assert!(shows_headline(&model.run_page()), "{step}");
         enter_line(&mut model, "timeout S2");
-        play_until(&mut model, |model| !model.run().playback.playing);
+        play_until(&mut model, |model| !model.run().timeline.playback().playing);
         assert_eq!(shows_headline(&model.run_page()), keeps, "{step}");
     }
 }
@@ -205,12 +205,15 @@ fn a_step_ends_on_its_last_event_without_the_losses_of_earlier_steps() {
     update(&mut model, LessonAction::Open(Link::lesson("a", None)));
     update(&mut model, Reply::CourseFile { file: "a".into(), text: Ok(rendered["a.json"].clone()) });
     watch(&mut model);
-    assert_eq!(model.run().lost.len(), 1);
-    model.run_mut().playback.reduced_motion = true;
+    assert_eq!(model.run().timeline.lost().len(), 1);
+    model.run_mut().timeline.playback_mut().reduced_motion = true;
     learn(&mut model, LessonAction::Step(1));
     watch(&mut model);
-    assert!(model.run().lost.is_empty());
-    assert_eq!(model.run().caption.event(), model.run().player.events().last().map(|event| event.id));
+    assert!(model.run().timeline.lost().is_empty());
+    assert_eq!(
+        model.run().timeline.caption().event(),
+        model.run().timeline.player().events().last().map(|event| event.id)
+    );
 }
 
 /// Returns the receivers of the messages that are marked as lost after each of the `lines`.
@@ -220,7 +223,16 @@ fn list_marked_losses(setup: &[&str], lines: &[&str]) -> Vec<String> {
     let mut marked = Vec::new();
     for line in lines {
         enter_line(&mut model, line);
-        marked.push(model.run().lost.iter().map(|it| it.packet.to.to_string()).collect::<Vec<_>>().join(" "));
+        marked.push(
+            model
+                .run()
+                .timeline
+                .lost()
+                .iter()
+                .map(|it| it.packet.to.to_string())
+                .collect::<Vec<_>>()
+                .join(" "),
+        );
     }
     marked
 }
@@ -259,9 +271,9 @@ fn the_caption_of_a_returning_leader_names_the_term_that_it_adopts() {
     enter_line(&mut model, "start S1");
     watch(&mut model);
     assert!(
-        model.run().caption.told.text.starts_with("S1 learns of term 2"),
+        model.run().timeline.caption().told.text.starts_with("S1 learns of term 2"),
         "{}",
-        model.run().caption.told.text
+        model.run().timeline.caption().told.text
     );
 }
 
@@ -272,7 +284,7 @@ fn a_vote_that_was_sent_too_early_is_marked_until_the_disk_has_it() {
         enter_line(&mut model, line);
         learn(&mut model, LessonAction::Skip);
         let unsaved = Activity::HasUnsavedVote { term: Term(1), vote: None };
-        facts::list_activities(&model.run().frame.cluster, model.run().now, true)
+        facts::list_activities(&model.run().timeline.frame().cluster, model.run().timeline.now(), true)
             .contains(&(ServerId(2), unsaved))
     };
     let lines = ["timeout S1", "sync S1", "deliver S1 -> S2", "sync S2", "sync S2"];

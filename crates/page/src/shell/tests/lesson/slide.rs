@@ -22,9 +22,9 @@ fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
     let mut model = present(Link::lesson("05-replication", Some("on-its-way")));
     enter_line(&mut model, "kill S1");
     assert!(model.page().is_away() && model.open_lesson().at.reached.is_none());
-    assert_eq!(model.run().frame.cluster.leader(), None);
+    assert_eq!(model.run().timeline.frame().cluster.leader(), None);
     learn(&mut model, LessonAction::ComeBack);
-    assert!(!model.page().is_away() && model.run().frame.cluster.leader().is_some());
+    assert!(!model.page().is_away() && model.run().timeline.frame().cluster.leader().is_some());
 
     let mut model = present(Link::challenge("elect-s3"));
     enter_line(&mut model, "timeout S3");

@@ -27,9 +27,11 @@ fn check_run(name: &str, text: String) {
     let second = open("run.raft", saved_run::write(first.run()));
     for mut model in [first, second] {
         update(&mut model, SeekAction::Latest);
-        model.with_run(|run, _, _| run.player.seek(run.latest));
-        assert_eq!(model.run().player.digest().to_string(), find_digest(name), "{name}");
-        assert!(!model.run().player.is_foreign());
+        model.with_run(|run, _, _| {
+            run.timeline.move_to(crate::recording::Moment::end_of(run.timeline.latest()))
+        });
+        assert_eq!(model.run().timeline.player().digest().to_string(), find_digest(name), "{name}");
+        assert!(!model.run().timeline.player().is_foreign());
         for branch in model.run().branches.all.iter().filter(|branch| branch.id != model.run().branches.open)
         {
             let mut player = Player::open((*branch.run).clone()).unwrap();
@@ -62,10 +64,10 @@ fn the_runs_of_a_lecture_keep_their_digests() {
 #[test]
 fn waiting_commands_do_what_they_would_have_done() {
     let mut model = reload("branches");
-    assert_eq!(model.run().player.digest().to_string(), find_digest("stored/Run-2"));
+    assert_eq!(model.run().timeline.player().digest().to_string(), find_digest("stored/Run-2"));
     enter(&mut model, "heal");
     enter(&mut model, "run 3s");
-    assert_eq!(model.run().player.digest().to_string(), find_digest("runs/waiting-sent.raft"));
+    assert_eq!(model.run().timeline.player().digest().to_string(), find_digest("runs/waiting-sent.raft"));
 }
 
 #[test]
@@ -95,8 +97,8 @@ fn links_keep_their_digests() {
     for name in ["commands", "deadline", "demo", "locked", "partition"] {
         let name = format!("links/{name}.txt");
         let mut model = page_fixture::at_address(specimen(&format!("1884b4c1/{name}")).trim());
-        model.with_run(|run, _, _| run.player.run_to(run.latest));
-        assert_eq!(model.run().player.digest().to_string(), find_digest(&name), "{name}");
+        model.with_run(|run, _, _| run.timeline.play_until(run.timeline.latest()));
+        assert_eq!(model.run().timeline.player().digest().to_string(), find_digest(&name), "{name}");
     }
 }
 

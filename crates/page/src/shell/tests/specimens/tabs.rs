@@ -78,7 +78,7 @@ fn press(model: &mut Model, direction: Direction) {
 
 /// Returns the latest caption before the playhead.
 pub(super) fn caption(model: &Model) -> &str {
-    model.run().player.events().iter().rev().find_map(note_of).unwrap_or_default()
+    model.run().timeline.player().events().iter().rev().find_map(note_of).unwrap_or_default()
 }
 
 fn open_step(model: &Model) -> String {
@@ -94,7 +94,7 @@ fn a_captioned_run_opens_at_its_first_caption_from_a_link_and_from_a_file() {
     for mut model in [visit("captioned"), imported] {
         assert_eq!(model.run().name, "The crash");
         for expected in ["S1 leads", "Everybody has “x”", "Another server leads"] {
-            assert_eq!((caption(&model), model.run().playback.playing), (expected, false));
+            assert_eq!((caption(&model), model.run().timeline.playback().playing), (expected, false));
             press(&mut model, Direction::Onward);
         }
     }
@@ -109,11 +109,11 @@ fn a_story_reopens_at_its_stop() {
     ] {
         let mut model = reload(tab);
         assert_eq!(
-            (model.surface.is_presenting, model.run().playback.playing),
+            (model.surface.is_presenting, model.run().timeline.playback().playing),
             (is_presenting, false),
             "{tab}"
         );
-        assert_eq!(model.run().now, Time(now), "{tab}");
+        assert_eq!(model.run().timeline.now(), Time(now), "{tab}");
         assert!(caption(&model).starts_with(stop), "{tab}: {}", caption(&model));
         press(&mut model, Direction::Onward);
         assert!(caption(&model).starts_with(next_stop), "{tab}: {}", caption(&model));
@@ -125,7 +125,7 @@ fn a_what_if_reopens_with_its_way_back() {
     let mut model = reload("what-if");
     let is_split = |model: &Model| super::statements(model).iter().any(|line| line.starts_with("partition "));
     assert_eq!(
-        (model.run().now, model.surface.is_presenting, is_split(&model)),
+        (model.run().timeline.now(), model.surface.is_presenting, is_split(&model)),
         (Time(1_824_645), true, true)
     );
     for _ in 0..MAX_PRESSES {
@@ -140,10 +140,10 @@ fn a_what_if_reopens_with_its_way_back() {
 fn a_run_without_captions_reopens_at_its_event() {
     let model = reload("event");
     assert_eq!(
-        (model.run().now, model.surface.is_presenting, model.run().playback.playing),
+        (model.run().timeline.now(), model.surface.is_presenting, model.run().timeline.playback().playing),
         (Time(382_813), true, false)
     );
-    assert_eq!(model.run().caption.told.text, "S2 counts its own vote: 1 of the 3 it needs.");
+    assert_eq!(model.run().timeline.caption().told.text, "S2 counts its own vote: 1 of the 3 it needs.");
 }
 
 #[test]
@@ -173,14 +173,14 @@ fn a_plan_goes_on_from_its_step() {
 fn a_step_reopens_at_its_cue_point() {
     let model = reload("cue");
     assert_eq!(model.open_lesson().at.remark.as_deref(), Some("No again: from 10 to 9"));
-    assert_eq!((model.surface.is_presenting, model.run().playback.playing), (true, false));
+    assert_eq!((model.surface.is_presenting, model.run().timeline.playback().playing), (true, false));
 }
 
 #[test]
 fn a_challenge_reopens_with_its_hint_and_its_played_solution() {
     let model = reload("solution");
     assert_eq!((model.open_lesson().at.hints, model.open_lesson().at.solution), (1, SolutionState::Played));
-    assert_eq!(model.run().frame.cluster.leader(), Some(ServerId(3)));
+    assert_eq!(model.run().timeline.frame().cluster.leader(), Some(ServerId(3)));
 }
 
 #[test]

@@ -36,7 +36,7 @@ pub fn run(
     entrance: Entrance,
 ) -> Option<Result<(), String>> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-    let is_playing = run.playback.playing;
+    let is_playing = run.timeline.playback().playing;
     let mut reply = CommandReply::Done;
     let word = word.to_ascii_lowercase();
     let refusal =
@@ -52,7 +52,7 @@ pub fn run(
         ("why", subject) => reply = run_why(run, role, cx, subject),
         ("isolate", name) => {
             let Some(Selection::Server(id)) = parse_selection(run, name) else { return None };
-            let statements = rewiring::split_off(&run.frame.cluster, &[id]);
+            let statements = rewiring::split_off(&run.timeline.frame().cluster, &[id]);
             if !statements.is_empty() {
                 let line = EnteredLine::of_text(statements, entrance.author, text);
                 return Some(commands::execute(run, role, cx, line, entrance.manner).map(drop));
@@ -61,8 +61,8 @@ pub fn run(
         ("undo", "") => branches::change(run, role, cx, BranchAction::Undo),
         ("redo", "") => branches::change(run, role, cx, BranchAction::Redo),
         ("play", "") if is_playing => {}
-        ("pause" | "stop", "") if !is_playing => run.playback.pause(Pause::Chosen),
-        ("play" | "pause" | "stop", "") => run.play_or_pause(),
+        ("pause" | "stop", "") if !is_playing => run.timeline.playback_mut().pause(Pause::Chosen),
+        ("play" | "pause" | "stop", "") => run.timeline.play_or_pause(),
         ("?", "") => cx.screen.dialog = Some(Dialog::Keys),
         ("exit" | "quit", "") => reply = CommandReply::Remark(phrase!("help.quit").to_string()),
         _ => return None,
@@ -123,11 +123,11 @@ fn parse_selection(run: &Run, word: &str) -> Option<Selection> {
 
 fn run_go(run: &mut Run, place: &str) -> CommandReply {
     match places::parse_destination(place) {
-        Some(Destination::To(place)) => run.go_to(place),
-        Some(Destination::Step(direction)) => run.step(direction),
-        Some(Destination::TurningPoint(direction)) => run.go_to_turning_point(direction),
-        Some(Destination::Start) => run.go_to_start(),
-        Some(Destination::Latest) => run.go_to_latest(),
+        Some(Destination::To(place)) => run.timeline.go_to(place),
+        Some(Destination::Step(direction)) => run.timeline.step(direction),
+        Some(Destination::TurningPoint(direction)) => run.timeline.go_to_turning_point(direction),
+        Some(Destination::Start) => run.timeline.go_to_start(),
+        Some(Destination::Latest) => run.timeline.go_to_latest(),
         None => return CommandReply::Mistake(None, phrase!("help.go").to_string()),
     }
     CommandReply::Done

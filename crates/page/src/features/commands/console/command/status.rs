@@ -27,7 +27,7 @@ pub(super) fn answer(run: &mut Run, role: &Role, cx: &mut Context) -> CommandRep
         return CommandReply::Remark(phrase!("inside.all.hidden").to_string());
     }
     cx.screen.open_section(Section::Transcript);
-    let rows = list_rows(&run.player.checked().cluster);
+    let rows = list_rows(&run.timeline.player().checked().cluster);
     let text = read_aloud(&rows);
     CommandReply::Table(rows, text)
 }

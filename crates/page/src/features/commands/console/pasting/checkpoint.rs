@@ -30,7 +30,5 @@ impl Checkpoint {
         (*run, *role, *cx.screen) = (self.run, self.role, self.screen);
         cx.effects.truncate(self.effect_count);
         cx.requests.truncate(self.request_count);
-        // Copies of a run share this log, so it has the steps that were taken back.
-        run.operation_log.0.borrow_mut().sync(run.player.events());
     }
 }

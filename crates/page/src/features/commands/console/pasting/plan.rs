@@ -35,7 +35,7 @@ impl Plan {
         for line in lines {
             let note =
                 greetings::answer(&line.text).filter(|_| is_greeting(&line)).map(|answer| answer.to_string());
-            match check_syntax(&run.frame.cluster, &line) {
+            match check_syntax(&run.timeline.frame().cluster, &line) {
                 Err(problem) if note.is_none() => plan.problems.push(problem),
                 Ok(()) | Err(_) => plan.lines.push(PlannedLine {
                     number: line.number,
@@ -49,10 +49,12 @@ impl Plan {
             }
         }
         let is_complete = problems.len() < MAX_PROBLEMS;
-        let mut unused = run.stage.unused_server(&run.frame.cluster);
+        let mut unused = run.stage.unused_server(&run.timeline.frame().cluster);
         for mut problem in problems {
             match problem.wanted_server {
-                Some(WantedServer::Answering) => problem.name_server(choose_reader(&run.frame.cluster)),
+                Some(WantedServer::Answering) => {
+                    problem.name_server(choose_reader(&run.timeline.frame().cluster))
+                }
                 Some(WantedServer::New) => {
                     problem.name_server(unused);
                     unused.0 += 1;
@@ -93,7 +95,7 @@ impl Plan {
     /// Returns the keys with this prefix that may exist when the line of `problem` runs. Returns `None` if no running
     /// server has the latest data.
     fn list_keys(&self, run: &Run, prefix: &[u8], problem: &Problem) -> Option<Vec<Bytes>> {
-        let cluster = &run.frame.cluster;
+        let cluster = &run.timeline.frame().cluster;
         let stores = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
         let store =
             stores.max_by_key(|it| it.applied()).filter(|it| it.applied() >= cluster.highest_applied().0)?;

@@ -193,8 +193,9 @@ fn add_activity_buttons(offers: &mut Offers, model: &Model) {
     let Some(run) = model.activity().run() else { return };
     offers.add_if(run.script.is_some(), "Run the rest", Action::Script(ScriptAction::Rest));
     offers.add_if(run.script.is_some(), "Close the script", Action::Script(ScriptAction::Close));
-    let has_left_servers =
-        model.services.live.is_some() && !run.tracks_real_time() && run.player.recording().is_real();
+    let has_left_servers = model.services.live.is_some()
+        && !run.timeline.tracks_real_time()
+        && run.timeline.player().recording().is_real();
     offers.add_if(has_left_servers, "Back to the real servers", Action::Live(LiveAction::Return));
 }
 
@@ -209,7 +210,7 @@ fn add_lecture_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_action_buttons(offers: &mut Offers, model: &Model) {
-    let cluster = &model.run().frame.cluster;
+    let cluster = &model.run().timeline.frame().cluster;
     let is_in_task = model
         .page()
         .lesson()
@@ -265,11 +266,11 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
 
 fn add_time_buttons(offers: &mut Offers, model: &Model) {
     offers.add(
-        if model.run().playback.playing { "Pause" } else { "Play" },
+        if model.run().timeline.playback().playing { "Pause" } else { "Play" },
         Action::Time(TimeAction::PlayOrPause),
     );
     offers.add("Next event", Action::Seek(SeekAction::Step(Direction::Onward)));
-    offers.add("Halfway back", Action::Seek(SeekAction::ToTime(Time(model.run().now.0 / 2))));
+    offers.add("Halfway back", Action::Seek(SeekAction::ToTime(Time(model.run().timeline.now().0 / 2))));
     let (can_undo, can_redo) = model.run().branches.can_undo_and_redo();
     offers.add_if(can_undo, "Undo", Action::Branch(BranchAction::Undo));
     offers.add_if(can_redo, "Redo", Action::Branch(BranchAction::Redo));
@@ -281,9 +282,11 @@ fn add_time_buttons(offers: &mut Offers, model: &Model) {
         "Skip to the answers",
         Action::Time(TimeAction::SkipToAnswers),
     );
-    if facts::has_deadlines(&model.run().frame.cluster) && model.page().policy().leaves_time_to_visitor() {
-        let sight = Sight { lines: 8, now: model.run().player.now(), ..Sight::default() };
-        for line in Data::of(&model.run().frame.cluster, false, &sight).lines {
+    if facts::has_deadlines(&model.run().timeline.frame().cluster)
+        && model.page().policy().leaves_time_to_visitor()
+    {
+        let sight = Sight { lines: 8, now: model.run().timeline.player().now(), ..Sight::default() };
+        for line in Data::of(&model.run().timeline.frame().cluster, false, &sight).lines {
             if let Some(TimeLeft::Until(deadline)) = line.countdown {
                 offers.add("Skip ahead", Action::Time(TimeAction::SkipToDeadline(deadline)));
             }
@@ -346,7 +349,10 @@ fn find_intent(model: &Model, msg: &Action) -> Intent {
         Action::Command(Command::Button(action)) => model
             .page()
             .with_run()
-            .map(|page| guide::adapt_offer(&page, story::offer(&page.run.frame.cluster, *action)).statements)
+            .map(|page| {
+                guide::adapt_offer(&page, story::offer(&page.run.timeline.frame().cluster, *action))
+                    .statements
+            })
             .unwrap_or_default(),
         Action::Command(Command::AddServer) => of_shortcut(UserAction::AddServer),
         Action::Command(Command::Scripted(lines))

@@ -96,11 +96,11 @@ pub enum Job {
 
 impl Job {
     fn of(run: &PageRun) -> Option<Job> {
-        run.job.as_ref().map(|job| match job {
+        run.timeline.job().map(|job| match job {
             PageJob::Seek(_) => Job::Seek,
             PageJob::Skip(_) => Job::Skip,
             PageJob::FindStop(_) => Job::FindStop,
-            PageJob::Compare(_) => Job::Compare,
+            PageJob::Compare => Job::Compare,
             PageJob::Script { .. } => Job::Script,
         })
     }
@@ -266,15 +266,15 @@ impl Run {
         Run {
             branch: Branch::new(
                 model,
-                &drop_read_ahead(model.run().player.recording(), model.run().latest),
+                &drop_read_ahead(model.run().timeline.player().recording(), model.run().timeline.latest()),
                 &model.run().stage.queue,
                 &model.run().output,
             ),
             branch_id: model.run().branches.open,
             other_branches,
             sent: outbox.sent.into_iter().chain(outbox.queue).collect(),
-            moment: model.run().player.moment(),
-            frame: model.run().frame.clone(),
+            moment: model.run().timeline.player().moment(),
+            frame: model.run().timeline.frame().clone(),
         }
     }
 
@@ -363,7 +363,7 @@ impl Observation {
             locks: model.visitor.locks,
             task: Task::of(model),
             run: activity.shows_run().then(|| Run::of(model)),
-            now: run.map_or(Time(0), |run| run.now),
+            now: run.map_or(Time(0), |run| run.timeline.now()),
             is_playing: model.page().is_playing(),
             is_between_stops: run
                 .is_some_and(|run| story::is_under_way(run) || lessons::show::is_under_way(run)),

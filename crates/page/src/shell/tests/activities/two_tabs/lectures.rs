@@ -154,7 +154,7 @@ impl RandomVisit {
                 if !tab.model.activity().is_own()
                     && played.is_empty()
                     && tab.model.run().branches.all.is_empty()
-                    && !tab.model.run().player.recording().ever_broken().are_modified()
+                    && !tab.model.run().timeline.player().recording().ever_broken().are_modified()
                 {
                     assert!(
                         after.all_runs().count() <= before.all_runs().count(),
