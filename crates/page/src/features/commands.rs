@@ -55,6 +55,8 @@ pub struct EnteredLine {
     pub text: Option<String>,
     /// Whether the line has a request that must keep its client, as `c2: GET x` has.
     pub names_client: bool,
+    /// Whether the line has let time pass before its statements, as `at` does. A refusal then leaves it partly done.
+    pub has_passed_time: bool,
 }
 
 /// What a line has been through in the queue. The default is that of a line which runs at once.
@@ -76,7 +78,13 @@ pub enum Outcome {
 impl EnteredLine {
     /// Creates the line of a statement that nobody has spelt.
     pub fn of(statement: Statement, author: Author) -> EnteredLine {
-        EnteredLine { statements: vec![statement], author, text: None, names_client: false }
+        EnteredLine {
+            statements: vec![statement],
+            author,
+            text: None,
+            names_client: false,
+            has_passed_time: false,
+        }
     }
 
     /// Creates the line of the statements that `text` stands for.
@@ -88,7 +96,13 @@ impl EnteredLine {
         let names_client = statements.iter().any(keeps_client);
         // The line of a button is only shown where its statement wouldn't say the same.
         let is_shown = author != Author::Pressed || names_client || statements.len() > 1;
-        EnteredLine { statements, author, text: is_shown.then(|| text.into()), names_client }
+        EnteredLine {
+            statements,
+            author,
+            text: is_shown.then(|| text.into()),
+            names_client,
+            has_passed_time: false,
+        }
     }
 }
 
@@ -226,7 +240,9 @@ fn run_now(
         }
     }
     match refusal.clone() {
-        Some(why) if recorded.continues => list_unrecorded(run, line, CommandReply::PartlyRefused(why)),
+        Some(why) if recorded.continues || line.has_passed_time => {
+            list_unrecorded(run, line, CommandReply::PartlyRefused(why))
+        }
         Some(why) => list_unrecorded(run, line, CommandReply::Refused(why)),
         None if outcome == Outcome::Sent => list_unrecorded(run, line, CommandReply::Sent(None)),
         None => {}

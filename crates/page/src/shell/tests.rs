@@ -24,6 +24,7 @@ mod first_visit;
 pub(crate) mod highlight;
 mod history;
 mod inside;
+mod interpreter;
 mod languages;
 mod layout;
 mod lecture_link;

@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use crate::features::commands::console::command::time;
 use crate::features::commands::console::command::{self, Entrance, expects_refusal, print_line};
 use crate::features::commands::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::features::commands::{self, EnteredLine, Manner};
@@ -97,7 +98,10 @@ fn run_parsed(
     let mut failure =
         result.clone().and_then(|it| progress.session.find_failure(text, it, is_refusal_expected));
 
-    go_to(run, new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }));
+    time::move_to(
+        &mut run.timeline,
+        new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }),
+    );
     if let Some(result) = result {
         statements =
             if new_act.is_some() { run.timeline.player().executed_statement_count() + 1 } else { statements };
@@ -153,15 +157,6 @@ fn advance_session(
 
 fn position_of(session: &Session) -> Moment {
     Moment { at: session.now(), after: Some(session.scene().cluster.events_now()) }
-}
-
-fn go_to(run: &mut Run, moment: Moment) {
-    run.timeline.expire_caption();
-    run.timeline.move_to(moment);
-    // Only this extends the timeline beyond the latest event.
-    if run.timeline.player().moment().after.is_none() {
-        run.timeline.play_until(moment.at);
-    }
 }
 
 /// Adds a line's statement to the recording, or else lists the line with its result.

@@ -2,11 +2,13 @@
 
 pub mod page_commands;
 mod status;
+pub(crate) mod time;
 
 use std::mem::replace;
 
-use crate::base::clock;
 use crate::features::branches;
+use crate::features::branches::apply;
+use crate::features::commands::console::command::time::Rest;
 use crate::features::commands::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::features::commands::console::{mistakes, pasting};
 use crate::features::commands::named_clients::mentions;
@@ -25,16 +27,14 @@ use crate::model::layout::Tool;
 use crate::model::policy::Refusal;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
-use crate::raft::{Micros, Time};
+use crate::raft::Time;
 use crate::recording::{Author, Moment, Player};
 use crate::script::cause::{Cause, Vocabulary};
-use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
 use crate::script::parse::parse_lines;
 use crate::script::{self, Error, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
-use crate::timeline;
-use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::timeline::last_statement::LastStatement;
 use crate::words::language::phrase;
 
 /// Where a line of text comes from, which decides how it is run.
@@ -177,6 +177,13 @@ enum Done {
     Help(String),
 }
 
+/// What the lines of one command have prepared.
+#[derive(Default)]
+struct Preparation {
+    statements: Vec<Statement>,
+    has_passed_time: bool,
+}
+
 /// Runs the lines that `text` stands for.
 fn run_parsed(
     run: &mut Run,
@@ -225,22 +232,33 @@ fn run_command(
     Entrance { author, manner, .. }: Entrance,
 ) -> Result<(), String> {
     let slot = run.find_end_of_output();
-    let mut statements = Vec::new();
+    let mut prepared = Preparation::default();
     let mut done = None;
-    for line in lines {
-        done = Some(perform(run, role, cx, line, &mut statements));
+    for line in &lines {
+        done = Some(perform(run, role, cx, line, &mut prepared));
     }
     let Some(done) = done else { return Ok(()) };
+    let Preparation { statements, has_passed_time } = prepared;
     if !statements.is_empty() {
-        let mut line = EnteredLine::of_text(statements, author, text);
+        let is_settling = matches!(statements[..], [Statement::Settle(_)]);
+        let mut line = EnteredLine { has_passed_time, ..EnteredLine::of_text(statements, author, text) };
         line.text = line.text.map(|_| spelling.into());
-        return commands::execute(run, role, cx, line, manner).map(drop);
+        commands::execute(run, role, cx, line, manner)?;
+        // A fault that is due acts right after a statement, unless the lines count their events.
+        if let [Line::At { time, nth: Some(nth), .. }] = lines[..]
+            && !is_settling
+            && run.timeline.player().time_and_event_count() > (time, nth + 1)
+        {
+            run.timeline.move_to(Moment { at: time, after: Some(nth + 1) });
+        }
+        return Ok(());
     }
     let reply = match &done {
         Ok(Done::NewRun) => return Ok(()),
         Ok(Done::TimePassed) => CommandReply::None,
         Ok(Done::Held) => CommandReply::Remark(phrase!("console.holds").to_string()),
         Ok(Done::Help(_)) => CommandReply::Done,
+        Err(why) if has_passed_time => CommandReply::PartlyRefused(why.clone()),
         Err(why) => CommandReply::Refused(why.clone()),
     };
     run.output_mut().add_command(slot, Unrecorded::of_text(author, text, reply));
@@ -298,114 +316,69 @@ pub(crate) fn expects_refusal(text: &str) -> bool {
     parse_lines(text).is_ok_and(|lines| lines.first().is_some_and(Line::expects_refusal))
 }
 
-/// Does what a line says, except that its statement is only added to `statements`.
+/// Does what a line says, except that its statement is only added to `prepared`.
 fn perform(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
-    line: Line,
-    statements: &mut Vec<Statement>,
+    line: &Line,
+    prepared: &mut Preparation,
 ) -> Result<Done, String> {
+    admit(run, role, cx, line)?;
     lessons::consequence::finish_delivery(run);
     if run.timeline.is_seeking_far() && !matches!(line, Line::Run(_) | Line::Help(_)) {
         run.timeline.complete_seek();
+    }
+    if matches!(line, Line::RunUntil { .. } | Line::Step(_) | Line::At { .. }) {
+        run.timeline.finish_seek();
     }
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         run.last_statement =
             LastStatement { asker: run.last_statement.asker, ..LastStatement::since(run.timeline.player()) };
     }
-    // A statement is resolved when it is applied.
-    if !matches!(line, Line::Act(_) | Line::At { .. }) {
-        cx.page(run, role).policy().resolve_line(&line).map_err(Refusal::into_reason)?;
-    }
+    let began = run.timeline.player().time_and_event_count();
+    let rest = time::pass(run, role, cx, line);
+    prepared.has_passed_time |= run.timeline.player().time_and_event_count() != began;
+    let line = match rest? {
+        Rest::Nothing => return Ok(Done::TimePassed),
+        Rest::Held => return Ok(Done::Held),
+        Rest::Due(line) => line,
+    };
     match line {
-        Line::Act(statement) => statements.push(statement),
-        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if run.timeline.is_live() => {
-            return Err(phrase!("console.real_time").to_string());
+        Line::Act(statement) => {
+            prepared.statements.push(statement.clone());
+            Ok(Done::TimePassed)
         }
-        Line::Run(span) => {
-            go_to(run, role, cx, run.timeline.seek_goal().unwrap_or(run.timeline.now()) + span)
+        Line::Cluster(servers) => start_new_run(run, role, cx, resized_setup(run, *servers)),
+        Line::Seed(seed) => start_new_run(run, role, cx, Setup { seed: *seed, ..setup_for_new_run(run) }),
+        Line::Case(_) => start_new_run(run, role, cx, setup_for_new_run(run)),
+        Line::Given(given) => set_initial_state(run, role, cx, given.clone()),
+        Line::Saved(_) => Err(phrase!("console.real_run").to_string()),
+        Line::Help(topic) => help(topic.as_deref()).map(Done::Help),
+        Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { .. } | Line::Expect(_) => {
+            unreachable!("the interpreter runs these lines")
         }
-        Line::RunUntil { condition, within } => {
-            run_until(run, role, cx, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))?
-        }
-        Line::Step(events) => step(run, role, cx, events),
-        Line::At { time, .. } if time < run.timeline.now() => {
-            return Err(phrase!("console.past", time = clock::seconds(time)).to_string());
-        }
-        Line::At { time, line, .. } => {
-            go_to(run, role, cx, time);
-            if line.is_some() {
-                run.timeline.complete_seek();
-            }
-            match line {
-                Some(_) if run.timeline.seek_goal().is_some() => {
-                    return Err(phrase!("console.far").to_string());
-                }
-                Some(line) => return perform(run, role, cx, *line, statements),
-                None => {}
-            }
-        }
-        Line::Cluster(servers) => return start_new_run(run, role, cx, resized_setup(run, servers)),
-        Line::Seed(seed) => return start_new_run(run, role, cx, Setup { seed, ..setup_for_new_run(run) }),
-        Line::Case(_) => return start_new_run(run, role, cx, setup_for_new_run(run)),
-        Line::Given(given) => return set_initial_state(run, role, cx, given),
-        Line::Saved(_) => return Err(phrase!("console.real_run").to_string()),
-        Line::Expect(condition) => {
-            let found = run.last_statement.check(run.timeline.player(), &condition);
-            return found
-                .map(|()| Done::Held)
-                .map_err(|found| phrase!("console.fails", found = found).to_string());
-        }
-        Line::Help(topic) => return help(topic.as_deref()).map(Done::Help),
     }
-    Ok(Done::TimePassed)
+}
+
+/// Checks that a line is allowed, before it lets any time pass. A statement without a time is checked when it is applied.
+fn admit(run: &mut Run, role: &Role, cx: &Context, line: &Line) -> Result<(), String> {
+    if matches!(line, Line::Act(_)) {
+        return Ok(());
+    }
+    let resolved = cx.page(run, role).policy().resolve_line(line).map_err(Refusal::into_reason);
+    match (resolved, line) {
+        (Err(why), Line::At { .. }) => Err(apply::refuse(run, why)),
+        (Err(why), _) => Err(why),
+        (Ok(_), Line::Run(_) | Line::RunUntil { .. } | Line::At { .. }) if run.timeline.is_live() => {
+            Err(phrase!("console.real_time").to_string())
+        }
+        (Ok(_), _) => Ok(()),
+    }
 }
 
 pub(crate) fn print_line(run: &mut Run, line: LineContent) {
     run.print(line);
-}
-
-/// Lets time pass until this moment, and runs the waiting commands on the way.
-pub(crate) fn go_to(run: &mut Run, role: &mut Role, cx: &mut Context, time: Time) {
-    timeline::jump(run, |run| {
-        commands::release_until(run, role, cx, time);
-        run.timeline.expire_caption();
-        run.timeline.seek_towards(Moment::end_of(time));
-    });
-}
-
-fn step(run: &mut Run, role: &mut Role, cx: &mut Context, events: u64) {
-    run.timeline.pause_to_look();
-    let mut left = events.min(MAX_STATEMENT_EVENTS);
-    timeline::jump(run, |run| {
-        while left > 0 && run.timeline.play_event() {
-            commands::release_during_jump(run, role, cx);
-            left -= 1;
-        }
-    });
-}
-
-fn run_until(
-    run: &mut Run,
-    role: &mut Role,
-    cx: &mut Context,
-    condition: &Condition,
-    within: Micros,
-) -> Result<(), String> {
-    let end = run.timeline.now() + within;
-    let mut left = MAX_STATEMENT_EVENTS;
-    let mut found = run.last_statement.check(run.timeline.player(), condition);
-    timeline::jump(run, |run| {
-        while found.is_err() && left > 0 && run.timeline.player().next_at().is_some_and(|at| at <= end) {
-            run.timeline.play_event();
-            commands::release_during_jump(run, role, cx);
-            left -= 1;
-            found = run.last_statement.check(run.timeline.player(), condition);
-        }
-        run.timeline.expire_caption();
-    });
-    found.map_err(|found| phrase!("console.late", found = found).to_string())
 }
 
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script

@@ -77,7 +77,7 @@ pub enum CommandReply {
     /// The rows of a table, with the headings first, and the same as text.
     Table(Vec<Vec<String>>, String),
     Refused(String),
-    /// Some of its statements have run, and one was refused for this reason.
+    /// Time has passed or some of its statements have run, and the rest was refused for this reason.
     PartlyRefused(String),
     /// It can't be read. A syntax error has a position.
     Mistake(Option<ErrorSpan>, String),

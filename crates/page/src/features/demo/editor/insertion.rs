@@ -57,7 +57,7 @@ fn run_on_copy(
                 && span <= MAX_INSERTED_TIME
             {
                 let end = copy.timeline.now() + span;
-                command::go_to(&mut copy, &mut Role::FreePlay, cx, end);
+                command::time::go_to(&mut copy, &mut Role::FreePlay, cx, end);
                 continue;
             }
             let statements = command::list_statements(lines)

@@ -38,12 +38,13 @@ const OTHER_ADDRESSES: [&str; 11] = [
     "#lessons",
 ];
 
-const LINES: [&str; 27] = [
+const LINES: [&str; 31] = [
     "SET x 1",
     "SET x 2",
     "SET lock me TTL 3600s",
     "GET x",
     "c2: INCR n",
+    "load c2 rate=5/s",
     "kill S1",
     "kill leader",
     "start S1",
@@ -63,6 +64,9 @@ const LINES: [&str; 27] = [
     "run 100ms",
     "run 400ms",
     "step 3",
+    "run until leader S5 within 70ms",
+    "at 700ms kill S2",
+    "at 700ms/1",
     "cluster 3",
     "seed 5",
     "kil S2",

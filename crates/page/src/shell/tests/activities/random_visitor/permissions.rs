@@ -2,7 +2,7 @@
 
 use super::observation::{Observation, Surface};
 use crate::recording::link::locks::Lock;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{Party, Statement};
 
 /// Returns what forbids a statement, such as ``the lock `faults` ``; `None` if nothing does.
 pub fn find_prohibition(page: &Observation, statement: &Statement, is_typed: bool) -> Option<String> {
@@ -26,7 +26,11 @@ pub fn is_ruled_out_by_task(page: &Observation, statement: &Statement) -> bool {
 fn find_lock(statement: &Statement) -> Option<Lock> {
     match statement {
         Statement::Set(_) | Statement::Break(_) | Statement::Mend(_) => Some(Lock::Settings),
-        Statement::Ask { .. } | Statement::Note(_) => None,
+        Statement::Ask { .. }
+        | Statement::Load { .. }
+        | Statement::Timeout(Party::Client(_))
+        | Statement::Note(_) => None,
+        Statement::Settle(among) if among.is_empty() => None,
         _ => Some(Lock::Faults),
     }
 }

@@ -184,7 +184,9 @@ impl Intent {
             match parse_line(line) {
                 Ok(Some(Line::Act(statement))) => statements.push(statement),
                 Ok(Some(Line::Cluster(_) | Line::Seed(_))) => return Aim::Open.into(),
-                Ok(Some(Line::Run(_) | Line::Step(_))) => return Aim::Seek.into(),
+                Ok(Some(Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { .. })) => {
+                    return Aim::Seek.into();
+                }
                 Ok(_) => return Aim::Look.into(),
                 Err(_) => return Aim::Mistake.into(),
             }

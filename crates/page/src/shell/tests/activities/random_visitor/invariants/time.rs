@@ -1,9 +1,12 @@
-//! Invariants 7, 10 and 14: the playhead shows what the recording gives, and moves only while the run plays.
+//! Invariants 3, 5, 7, 10 and 14: the playhead shows what the recording gives, and moves only as playback or a line asks.
 
 use super::super::observation::{Activity, Observation};
+use super::super::permissions::find_prohibition;
 use super::super::step::{Aim, Step, Verb};
 use super::{Change, Violation, require};
 use crate::recording::Frame;
+use crate::recording::link::locks::Lock;
+use crate::script::{Line, Session, parse_line};
 use crate::story::audit;
 
 /// A longer run would take too long to replay after every step.
@@ -37,6 +40,52 @@ pub fn check_replay(change: &Change) -> Result<(), Violation> {
     let summary =
         format!("after {}, the recording gives another frame in {:?}", change.path(), change.after.activity);
     require(replayed.as_ref() == Ok(&shown), summary, || format!("shown: {shown}\nreplayed: {replayed:?}"))
+}
+
+/// Returns the step's typed line if that is about time, and nothing else moves the playhead.
+fn find_line_about_time(change: &Change) -> Option<Line> {
+    let is_typed = change.step.verb == Verb::Enter && change.intent.action == Aim::Seek;
+    let is_at_rest = change.before.job.is_none() && change.before.activity != Activity::Live;
+    parse_line(&change.step.text).ok()?.filter(|_| is_typed && is_at_rest && change.runs().is_some())
+}
+
+/// Returns whether a lock or the task forbids a typed line.
+fn is_forbidden(page: &Observation, line: &Line) -> bool {
+    match line {
+        Line::At { line: Some(line), .. } => is_forbidden(page, line),
+        Line::Act(statement) => find_prohibition(page, statement, true).is_some(),
+        _ => page.locks.has(Lock::Console),
+    }
+}
+
+/// A line that is forbidden lets no time pass.
+pub fn check_forbidden_line(change: &Change) -> Result<(), Violation> {
+    let is_refused = find_line_about_time(change).is_some_and(|line| is_forbidden(change.before, &line));
+    require(!is_refused || change.before.now == change.after.now, "a forbidden line moves time", || {
+        change.show_both()
+    })
+}
+
+/// A typed line about time ends where it ends in a script.
+pub fn check_line_against_script(change: &Change) -> Result<(), Violation> {
+    let (Some(line), Some((before, after))) = (find_line_about_time(change), change.runs()) else {
+        return Ok(());
+    };
+    let Ok(player) = before.replay() else { return Ok(()) };
+    // A script has no later statements, and the page may add some of its own.
+    let counts = [player.executed_statement_count(), after.branch.recording.acts.len()];
+    let is_alone = counts == [before.branch.recording.acts.len(); 2] && before.branch.queue.is_empty();
+    let is_free = change.before.activity == Activity::FreePlay
+        && !change.before.is_covered
+        && change.after.job.is_none();
+    if !is_alone || !is_free || before.branch.recording.is_real() || is_forbidden(change.before, &line) {
+        return Ok(());
+    }
+    let mut script = Session { watched: Some(player.checked().clone()), ..Session::default() };
+    script.run_line(&line, &mut |_, _| {});
+    require(script.now() == change.after.now, "a typed line ends at another time than in a script", || {
+        format!("the script ends at {:?}\n{}", script.now(), change.show_both())
+    })
 }
 
 /// After *Pause*, frames don't move time.
