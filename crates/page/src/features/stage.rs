@@ -46,7 +46,8 @@ const MAX_SEATED_SERVERS: usize = 9;
 /// Returns the server that the seat adds; `None` if there is no room for one.
 pub fn next_server(run: &Run) -> Option<ServerId> {
     let next = run.stage.unused_server(&run.timeline.frame().cluster);
-    let drawn = seated_servers(&run.timeline.frame().cluster).count() + run.stage.waiting_servers().count();
+    let drawn = seated_servers(&run.timeline.frame().cluster).count()
+        + run.stage.waiting_servers(&run.timeline).len();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
 }
 

@@ -3,7 +3,8 @@
 use crate::features::branches;
 use crate::features::branches::notes;
 use crate::features::branches::state::{StepScope, UndoStep};
-use crate::features::commands::console::line::{Position, Unrecorded};
+use crate::features::commands::console::line::Position;
+use crate::features::commands::console::output::LeftCommand;
 use crate::features::commands::console::spelling;
 use crate::features::story::notes::{are_told, find_story_to_keep, is_item_without_captions};
 use crate::model::activity::Role;
@@ -130,7 +131,7 @@ struct Departure {
     state: UndoStep,
     playhead: Position,
     /// The commands that the new branch strikes out; `None` in a story, whose end they would give away.
-    later_lines: Option<Vec<(usize, Unrecorded)>>,
+    later_lines: Option<Vec<LeftCommand>>,
     was_real: bool,
     /// The branch of which the new one is a "what if"; `None` if the new one is the run from now on.
     story: Option<u32>,
@@ -143,7 +144,7 @@ impl Departure {
             state: UndoStep::of(page.run, page.is_staged()),
             playhead: page.run.listing().playhead,
             later_lines: (!are_told(page) && !is_item_without_captions(page))
-                .then(|| page.run.listing().copy_later_lines()),
+                .then(|| page.run.listing().copy_later_lines(&page.run.stage.queue)),
             was_real: page.run.timeline.player().checked().cluster.is_replay(),
             story: find_story_to_keep(page),
         })

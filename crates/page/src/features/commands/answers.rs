@@ -49,7 +49,7 @@ const ANY_WRITE: &str = "INCR writes";
 pub fn latest(page: &RunPage) -> Vec<Answer> {
     let recording = page.run.timeline.player().recording();
     let mut answers = Vec::new();
-    for waiting in page.run.stage.queue.commands().rev().take(MAX_ANSWERS) {
+    for waiting in page.run.stage.queue.entered(&page.run.timeline).rev().take(MAX_ANSWERS) {
         let rank = Rank::of_queued(recording, waiting.entered_at, waiting.line.turn);
         answers.push((rank, of_waiting(page.run, waiting)));
     }
@@ -87,7 +87,7 @@ fn list_for_class(page: &RunPage) -> Vec<Answer> {
         .run
         .stage
         .queue
-        .commands()
+        .entered(&page.run.timeline)
         .rev()
         .map(|it| (is_request(Some(&it.statement)), of_waiting(page.run, it)));
     let issued = list_answered(page)
@@ -120,19 +120,27 @@ pub fn describe_unlisted(page: &RunPage) -> Option<String> {
 
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn of_waiting(run: &Run, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
+pub(crate) fn of_waiting(run: &Run, waiting: &Waiting) -> Answer {
+    let Waiting { id, statement, .. } = waiting;
+    let Answer { command, is_typed, .. } = spell_waiting(waiting);
     let cluster = &run.timeline.frame().cluster;
     let scene = Scene::of(cluster);
     let detail = waiting::describe(&run.stage, cluster, statement);
     Answer {
-        command: line.text.as_deref().map_or_else(|| print_statement(statement), shown::line),
-        is_typed: line.author == Author::Typed,
+        command,
+        is_typed,
         is_stuck: scene.working_leader().is_none(),
         offer: Some((phrase!("result.cancel").to_string(), Action::Queue(QueueAction::Cancel(*id)))),
         send_now: matches!(statement, Statement::Ask { .. })
             .then_some(Action::Queue(QueueAction::SendNow(*id))),
         ..pending(detail)
     }
+}
+
+/// Returns a waiting command without an answer.
+pub(super) fn spell_waiting(Waiting { statement, line, .. }: &Waiting) -> Answer {
+    let command = line.text.as_deref().map_or_else(|| print_statement(statement), shown::line);
+    Answer { command, is_typed: line.author == Author::Typed, ..Answer::default() }
 }
 
 /// Prints a statement as it could have been typed, without the client and the server that the page chooses.

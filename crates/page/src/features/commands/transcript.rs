@@ -41,6 +41,7 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
         past_entries: listing.output.entries().iter().filter(|it| !it.is_after(listing.playhead)).count(),
         first_listed: listing.output.first_listed(),
         waiting_commands: run.stage.queue.len(),
+        entered_commands: run.stage.queue.entered(&run.timeline).len(),
         won_elections: items::count_elections(run),
         latest_expiry: facts::recent_expiries(&run.timeline.frame().cluster)
             .next_back()

@@ -62,7 +62,9 @@ pub fn propose_repairs(page: &RunPage, diagnosis: &Diagnosis) -> Proposals {
     let policy = page.policy();
     Proposals::of(&page.run.timeline.frame().cluster, diagnosis, &|statements| policy.allows_all(statements))
         .with_leaving(&page.run.stage.queue.leaving)
-        .with_waiting_change(page.run.stage.queue.statements().any(queue::is_change))
+        .with_waiting_change(
+            page.run.stage.queue.entered(&page.run.timeline).any(|it| queue::is_change(&it.statement)),
+        )
 }
 
 /// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.

@@ -6,11 +6,12 @@ use std::rc::Rc;
 use crate::features::branches::state::StepScope;
 use crate::features::commands::named_clients::NamedClients;
 use crate::features::commands::queue::state::Queue;
-use crate::features::commands::queue::state::WaitingId;
+use crate::features::commands::queue::state::{Waiting, WaitingId};
 use crate::features::log_editor::state::LogEditor;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::{ClientId, Statement};
+use crate::sim::statement::ClientId;
+use crate::timeline::Timeline;
 
 /// What the stage remembers besides the run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -43,17 +44,15 @@ impl Stage {
         self.queue.is_empty() && self.queue.leaving.is_empty() && self.queue.reopened_at.is_none()
     }
 
-    /// Returns the servers that wait to be added, in order.
-    pub fn waiting_servers(&self) -> impl Iterator<Item = ServerId> {
-        self.queue.statements().filter_map(|statement| match statement {
-            Statement::Add { server, .. } => Some(*server),
-            _ => None,
-        })
+    /// Returns the servers that wait to be added at the playhead, in order.
+    pub fn waiting_servers(&self, timeline: &Timeline) -> Vec<ServerId> {
+        self.queue.entered(timeline).filter_map(Waiting::added_server).collect()
     }
 
     /// Returns the id after those of all servers that exist or wait in line.
     pub fn unused_server(&self, cluster: &Cluster) -> ServerId {
-        let all = cluster.machines.keys().copied().chain(self.waiting_servers());
+        let all =
+            cluster.machines.keys().copied().chain(self.queue.commands().filter_map(Waiting::added_server));
         ServerId(all.max().map_or(1, |last| last.0 + 1))
     }
 }

@@ -9,7 +9,7 @@ use super::commands::{paste, paused_cluster};
 use super::stage::enter;
 use super::*;
 use crate::features::branches::state::BranchAction;
-use crate::features::commands::transcript::state::Content;
+use crate::features::commands::transcript::state::{Content, Item};
 use crate::features::commands::{answers, skip};
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;
@@ -221,4 +221,29 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
     assert!(model.run().stage.mistake.is_some());
     enter(&mut model, "run 1s");
     assert_eq!(list_writes(&model).len(), 4);
+}
+
+#[test]
+fn a_command_that_is_entered_after_the_playhead_comes_later_and_a_fork_strikes_it_out() {
+    let mut model = paused_cluster(3, true);
+    let before = model.run().timeline.now();
+    enter_all(&mut model, &["run 5ms", "kill S1 S2", "SET waiting yes", "add S4", "run 500ms"]);
+    assert_eq!(model.run().stage.queue.len(), 2);
+    let list = |model: &Model, is_wanted: fn(&Item) -> bool| {
+        let items = model.run().transcript.items.iter().filter(|item| is_wanted(item));
+        Vec::from_iter(items.filter_map(|item| match &item.content {
+            Content::Command(answer) => Some((answer.command.clone(), answer.offer.is_some())),
+            Content::Sentence(_) | Content::Output(_) => None,
+        }))
+    };
+    let expected =
+        ["kill S1 S2", "SET waiting yes", "add S4", "run 500ms"].map(|line| (line.to_string(), false));
+
+    update(&mut model, SeekAction::ToTime(before));
+    assert_eq!(list(&model, |item| item.is_later), expected);
+    assert!(answers::latest(&model.run_page()).iter().all(|answer| !answer.is_pending));
+    assert!(model.run().stage.waiting_servers(&model.run().timeline).is_empty());
+
+    enter(&mut model, "kill S3");
+    assert_eq!(list(&model, |item| item.is_undone), expected);
 }

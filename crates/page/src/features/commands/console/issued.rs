@@ -5,10 +5,11 @@ use std::ops::Range;
 use crate::features::commands::console::line::{
     CommandReply, Entry, EntryContent, LineContent, Position, Unrecorded,
 };
-use crate::features::commands::console::output::Output;
+use crate::features::commands::console::output::{LeftCommand, Output};
 use crate::features::commands::console::spelling;
+use crate::features::commands::queue::state::{Queue, Waiting, count_recorded_before};
 use crate::features::commands::transcript::state::ItemKey;
-use crate::raft::{Micros, Time};
+use crate::raft::Time;
 use crate::recording::{Author, CommandLine, Player, Recording, Timed, Turn};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
@@ -16,6 +17,9 @@ use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
 
 /// The number of the latest commands and other lines that are listed.
 const MAX_LISTED_LINES: usize = 200;
+
+/// The number of waiting commands that are listed. The others are only counted.
+pub(crate) const MAX_LISTED_WAITING: usize = 20;
 
 /// A branch, as seen from its playhead.
 #[derive(Clone, Copy)]
@@ -58,15 +62,8 @@ impl Rank {
 
     /// Returns the rank of a line that joined the queue at this time. Without a `turn`, it comes last in its microsecond.
     pub fn of_queued(recording: &Recording, entered_at: Time, turn: Option<Turn>) -> Rank {
-        let end = recording.count_before(entered_at + Micros(1));
-        let Some(Turn { after, number }) = turn else { return Rank::new(recording, end, u64::MAX - 1) };
-        let start = recording.count_before(entered_at);
-        let mut earlier = (start..end)
-            .filter(|position| !matches!(recording.acts[*position].statement, Statement::Note(_)));
-        let recorded = (after as usize)
-            .checked_sub(1)
-            .map_or(start, |last| earlier.nth(last).map_or(end, |position| position + 1));
-        Rank::new(recording, recorded, 2 * u64::from(number) + 1)
+        let place = turn.map_or(u64::MAX - 1, |turn| 2 * u64::from(turn.number) + 1);
+        Rank::new(recording, count_recorded_before(recording, entered_at, turn), place)
     }
 }
 
@@ -172,9 +169,9 @@ impl<'a> Listing<'a> {
         self.list().filter(|it| it.has_answer() && !it.is_later && !it.is_undone)
     }
 
-    /// Returns the recorded commands after the playhead, oldest first, as a new branch lists them.
+    /// Returns the commands that a new branch leaves behind: the first waiting ones, and the recorded ones after the playhead.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(crate) fn copy_later_lines(self) -> Vec<(usize, Unrecorded)> {
+    pub(crate) fn copy_later_lines(self, queue: &Queue) -> Vec<LeftCommand> {
         let mut copies = Vec::new();
         for listed in self.list().filter(|it| it.is_later) {
             if let Source::Recorded(line) = &listed.source {
@@ -187,8 +184,20 @@ impl<'a> Listing<'a> {
                     is_for_page: false,
                     reply: CommandReply::None,
                 };
-                copies.push((line.positions.start, copy));
+                copies.push(LeftCommand { recorded: line.positions.start, waiting_id: None, command: copy });
             }
+        }
+        for Waiting { id, statement, line, entered_at, .. } in queue.commands().take(MAX_LISTED_WAITING).rev()
+        {
+            let command = Unrecorded {
+                author: line.author,
+                text: line.text.clone(),
+                statement: Some(statement.clone()),
+                is_for_page: false,
+                reply: CommandReply::None,
+            };
+            let recorded = count_recorded_before(self.recording, *entered_at, line.turn);
+            copies.push(LeftCommand { recorded, waiting_id: Some(*id), command });
         }
         copies.reverse();
         copies

@@ -33,6 +33,15 @@ pub struct Slot {
     next_id: usize,
 }
 
+/// A command that only the branch has from which a new one has forked.
+pub struct LeftCommand {
+    /// The number of statements that were recorded before it.
+    pub recorded: usize,
+    /// Its id in the queue; `None` if it has run.
+    pub waiting_id: Option<usize>,
+    pub command: Unrecorded,
+}
+
 impl Output {
     /// Returns the entries, oldest first.
     pub fn entries(&self) -> &[Entry] {
@@ -67,8 +76,17 @@ impl Output {
     }
 
     fn insert(&mut self, Slot { position, next_id }: Slot, content: EntryContent) {
-        let is_later = |entry: &&Entry| entry.id >= next_id || entry.position.recorded > position.recorded;
-        let index = self.entries.len() - self.entries.iter().rev().take_while(is_later).count();
+        let is_later = |entry: &Entry| entry.id >= next_id || entry.position.recorded > position.recorded;
+        self.insert_before(&is_later, position, content);
+    }
+
+    fn insert_before(
+        &mut self,
+        is_later: &dyn Fn(&Entry) -> bool,
+        position: Position,
+        content: EntryContent,
+    ) {
+        let index = self.entries.iter().rposition(|entry| !is_later(entry)).map_or(0, |last| last + 1);
         let entry = Entry { id: self.next_id, position, is_undone: false, is_reopened: false, content };
         self.entries.insert(index, entry);
         self.next_id += 1;
@@ -108,11 +126,17 @@ impl Output {
     }
 
     /// Strikes out what comes after the playhead, because a new branch begins there. `lines` are the commands that only
-    /// the old branch has, each with the position of its statement.
-    pub(crate) fn strike_out_after(&mut self, playhead: Position, lines: Vec<(usize, Unrecorded)>) {
+    /// the old branch has, with the waiting ones first.
+    pub(crate) fn strike_out_after(&mut self, playhead: Position, lines: Vec<LeftCommand>) {
         let first_new = self.next_id;
-        for (recorded, command) in lines {
-            self.add_command(self.find_end(Position { recorded, ..playhead }), command);
+        for LeftCommand { recorded, waiting_id, command } in lines {
+            let place = (recorded, waiting_id.unwrap_or(usize::MAX));
+            let is_later = |entry: &Entry| (entry.position.recorded, entry.position.next_waiting) > place;
+            self.insert_before(
+                &is_later,
+                Position { recorded, ..playhead },
+                EntryContent::Command(Rc::new(command)),
+            );
         }
         for entry in &mut self.entries {
             entry.is_undone |= entry.id >= first_new || entry.is_after(playhead);

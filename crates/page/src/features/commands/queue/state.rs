@@ -3,12 +3,14 @@
 //! None of it is in the recording. So each branch and each undo step keeps its own [`Queue`], and copies share their memory.
 
 use std::collections::VecDeque;
+use std::collections::vec_deque::Iter;
 use std::rc::Rc;
 
-use crate::raft::{ServerId, Time};
-use crate::recording::CommandLine;
+use crate::raft::{Micros, ServerId, Time};
+use crate::recording::{CommandLine, Recording, Turn};
 use crate::sim::statement::Statement;
 use crate::store::shown;
+use crate::timeline::Timeline;
 use crate::words::language::phrase;
 
 /// The identity of a waiting command. A later command has a higher one.
@@ -24,6 +26,13 @@ pub struct Waiting {
     pub entered_at: Time,
     /// The paste of which this command completes a line; `None` for any other command.
     paste: Option<WaitingId>,
+}
+
+impl Waiting {
+    /// Returns the server that the command adds; `None` for any other command.
+    pub(crate) fn added_server(&self) -> Option<ServerId> {
+        if let Statement::Add { server, .. } = self.statement { Some(server) } else { None }
+    }
 }
 
 /// A paste of which some lines still wait.
@@ -59,8 +68,20 @@ impl Queue {
         self.commands.is_empty()
     }
 
-    pub fn commands(&self) -> impl DoubleEndedIterator<Item = &Waiting> {
+    pub fn commands(&self) -> Iter<'_, Waiting> {
         self.commands.iter()
+    }
+
+    /// Returns the commands that had been entered at the playhead, oldest first. In the past, the others are still to come.
+    pub fn entered(&self, timeline: &Timeline) -> Iter<'_, Waiting> {
+        let player = timeline.player();
+        let playhead = (timeline.now(), player.executed_statement_count());
+        let is_entered = |Waiting { entered_at, line, .. }: &Waiting| {
+            timeline.is_present()
+                || (*entered_at, count_recorded_before(player.recording(), *entered_at, line.turn))
+                    <= playhead
+        };
+        self.commands.range(..self.commands.partition_point(is_entered))
     }
 
     pub fn statements(&self) -> impl DoubleEndedIterator<Item = &Statement> {
@@ -136,4 +157,17 @@ impl Queue {
         let first = shown::line(&self.statements().next()?.to_string());
         Some(phrase!("result.dropped", n = self.len(), command = first).to_string())
     }
+}
+
+/// Returns the number of statements that had been recorded when a line joined the queue. Without a `turn`, the line comes
+/// last in its microsecond.
+pub(crate) fn count_recorded_before(recording: &Recording, entered_at: Time, turn: Option<Turn>) -> usize {
+    let end = recording.count_before(entered_at + Micros(1));
+    let Some(Turn { after, .. }) = turn else { return end };
+    let start = recording.count_before(entered_at);
+    let mut earlier =
+        (start..end).filter(|position| !matches!(recording.acts[*position].statement, Statement::Note(_)));
+    (after as usize)
+        .checked_sub(1)
+        .map_or(start, |last| earlier.nth(last).map_or(end, |position| position + 1))
 }

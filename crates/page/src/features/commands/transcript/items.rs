@@ -2,7 +2,7 @@
 
 use crate::facts::{self, Expiry};
 use crate::features::commands::answers;
-use crate::features::commands::console::issued::{Listed, Rank, Source};
+use crate::features::commands::console::issued::{Listed, MAX_LISTED_WAITING, Rank, Source};
 use crate::features::commands::queue::state::Waiting;
 use crate::features::commands::transcript::state::{Content, Item, ItemKey};
 use crate::features::story::notes;
@@ -17,9 +17,6 @@ use crate::story::effects;
 use crate::timeline::last_statement::last_event_id;
 use crate::timeline::target::SeekTarget;
 use crate::words::language::{Phrase, phrase};
-
-/// The number of waiting commands that are listed. The others are only counted.
-const MAX_WAITING_ITEMS: usize = 20;
 
 /// A place in a run. The event orders what happened at the same time.
 type Position = (Time, EventId);
@@ -56,10 +53,16 @@ fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
     for line in lines.iter().rev() {
         queued.extend(line.queued_at.map(|at| (line.rank, locate(at), of_line(page, line))));
     }
-    for waiting in page.run.stage.queue.commands().take(MAX_WAITING_ITEMS) {
+    let entered = page.run.stage.queue.entered(&page.run.timeline).len();
+    for (nth, waiting) in page.run.stage.queue.commands().enumerate().take(MAX_LISTED_WAITING) {
+        let item = match nth < entered {
+            true => of_waiting(page.run, waiting),
+            false if is_story => break,
+            false => of_later_waiting(waiting),
+        };
         let rank =
             Rank::of_queued(page.run.timeline.player().recording(), waiting.entered_at, waiting.line.turn);
-        queued.push((rank, locate(waiting.entered_at), of_waiting(page.run, waiting)));
+        queued.push((rank, locate(waiting.entered_at), item));
     }
     queued.sort_by_key(|(rank, ..)| *rank);
     let mut queued = queued.into_iter().peekable();
@@ -86,12 +89,15 @@ fn find_event_before(run: &Run, line: &Listed) -> EventId {
 fn count_waiting(page: &RunPage) -> Vec<Item> {
     let queue = &page.run.stage.queue;
     let mut items = Vec::new();
-    let unlisted = queue.len().saturating_sub(MAX_WAITING_ITEMS);
+    let entered = queue.entered(&page.run.timeline);
+    let last_id = entered.clone().next_back().map(|waiting| waiting.id);
+    let is_whole = entered.len() == queue.len();
+    let unlisted = entered.len().saturating_sub(MAX_LISTED_WAITING);
     if unlisted > 0 {
         let sentence = phrase!("console.waiting", n = unlisted).to_string();
         items.push(new_item(ItemKey::Unlisted, Content::Sentence(sentence)));
     }
-    for paste in queue.pastes() {
+    for paste in queue.pastes().iter().filter(|paste| is_whole || Some(paste.id) <= last_id) {
         let sentence = phrase!("console.ran.waiting", ran = paste.ran, waiting = paste.waiting).to_string();
         items.push(new_item(ItemKey::Paste(paste.id), Content::Sentence(sentence)));
     }
@@ -115,6 +121,12 @@ fn new_item(key: ItemKey, content: Content) -> Item {
 
 fn of_waiting(run: &Run, waiting: &Waiting) -> Item {
     new_item(ItemKey::Waiting(waiting.id), Content::Command(Box::new(answers::of_waiting(run, waiting))))
+}
+
+/// Returns the item of a waiting command that is entered after the playhead.
+fn of_later_waiting(waiting: &Waiting) -> Item {
+    let content = Content::Command(Box::new(answers::spell_waiting(waiting)));
+    Item { is_later: true, ..new_item(ItemKey::Waiting(waiting.id), content) }
 }
 
 fn of_line(page: &RunPage, line: &Listed) -> Item {

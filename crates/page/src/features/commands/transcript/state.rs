@@ -43,6 +43,8 @@ pub struct Outline {
     /// The number of the console's entries up to the playhead.
     pub past_entries: usize,
     pub waiting_commands: usize,
+    /// The number of those that had been entered at the playhead.
+    pub entered_commands: usize,
     pub won_elections: usize,
     /// The event in which keys last expired; `None` if none has.
     pub latest_expiry: Option<u64>,

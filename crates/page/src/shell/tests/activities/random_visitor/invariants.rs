@@ -20,12 +20,13 @@ pub use time::check_sentences;
 type Check = fn(&Change) -> Result<(), Violation>;
 
 /// The checks, each with the number of its invariant. docs/extending.md lists the invariants.
-pub const CHECKS: [(u8, Check); 22] = [
+pub const CHECKS: [(u8, Check); 23] = [
     (2, commands::check_offer),
     (3, commands::check_refusal),
     (3, time::check_forbidden_line),
     (4, commands::check_accepted_command),
     (4, commands::check_waiting_commands),
+    (4, commands::check_later_commands),
     (5, commands::check_press_against_line),
     (5, time::check_line_against_script),
     (6, commands::check_prohibitions),

@@ -252,6 +252,8 @@ pub struct Run {
     /// The moment of `frame`.
     pub moment: Moment,
     pub frame: Rc<Frame>,
+    /// The number of commands that *Commands* shows as waiting.
+    pub shown_as_waiting: usize,
 }
 
 impl Run {
@@ -271,6 +273,13 @@ impl Run {
                 &model.run().output,
             ),
             branch_id: model.run().branches.open,
+            shown_as_waiting: model
+                .run()
+                .transcript
+                .items
+                .iter()
+                .filter(|it| matches!(it.key, ItemKey::Waiting(_)) && it.answer().is_some())
+                .count(),
             other_branches,
             sent: outbox.sent.into_iter().chain(outbox.queue).collect(),
             moment: model.run().timeline.player().moment(),

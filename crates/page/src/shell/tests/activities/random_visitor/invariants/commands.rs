@@ -93,6 +93,13 @@ pub fn check_waiting_commands(change: &Change) -> Result<(), Violation> {
     require(!has_lost_one || is_wanted || is_reported, summary, || change.show_both())
 }
 
+/// No command is shown as waiting before it was entered.
+pub fn check_later_commands(change: &Change) -> Result<(), Violation> {
+    let Some(run) = &change.after.run else { return Ok(()) };
+    let entered = run.branch.waiting_lines.iter().filter(|(_, at)| *at <= change.after.now).count();
+    require(run.shown_as_waiting <= entered, "a later command is shown as waiting", || change.show_both())
+}
+
 /// Lets the commands take effect, and returns what is recorded and what still waits.
 fn play_on(mut session: Session) -> Option<Vec<String>> {
     session.take(&Step::new(Verb::Enter, "run 400ms"))?;
