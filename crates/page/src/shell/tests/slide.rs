@@ -1,12 +1,14 @@
 //! What gets the room of a slide.
 
 use super::*;
+use crate::base::emphasis::Emphasis;
 use crate::features::lessons::link::Link;
 use crate::features::lessons::slide::split_conclusion;
 use crate::features::lessons::subject::is_data_empty;
 use crate::features::share::state::ShareAction;
 use crate::features::slide::SlideSubject::{self, *};
 use crate::features::slide::emphasis::find_slide_subject;
+use crate::features::slide::log_notes;
 use crate::features::story::notes;
 use crate::model::action::OpenAction;
 use crate::page_fixture::{at_address, learn, open_lesson};
@@ -91,6 +93,20 @@ fn a_question_promises_no_keys_that_its_answer_loses() {
     learn(&mut model, LessonAction::Answer(None));
     learn(&mut model, LessonAction::Skip);
     assert_eq!(subject(&model), Some(Logs));
+}
+
+#[test]
+fn the_logs_beside_a_harm_repeat_nothing_that_it_says() {
+    let list_notes = |lesson, step| {
+        let mut model = present_step(lesson, step);
+        learn(&mut model, LessonAction::Answer(None));
+        learn(&mut model, LessonAction::Skip);
+        let page = model.page();
+        let page = page.with_run().unwrap();
+        Vec::from_iter(log_notes::of(&page, &Emphasis::of(&page)).iter().map(|note| note.describe()))
+    };
+    assert_eq!(list_notes("09-election-restriction", "without-the-rule"), [""; 0]);
+    assert_eq!(list_notes("01-one-server", "a-second-server"), ["Ann got OK", "Bob got OK"]);
 }
 
 #[test]
