@@ -47,7 +47,9 @@ pub(super) fn positions_on_rim(size: Size, scale: Scale, shares: &[f64]) -> Vec<
     let ring = fit_and_space(size, scale, shares);
     let place = |&angle: &f64| {
         let (at, out) = (ring.point(angle), ring.outward_normal(angle));
-        let mut label = label(scale, angle, out);
+        // The clients of one or two servers are above them, and their messages would fly through a label there.
+        let is_below = scale.is_slide && shares.len() < 3 && !scale.has_side_label(angle);
+        let mut label = label(scale, if is_below { FRAC_PI_2 } else { angle }, out);
         label.at.x += label_shift(size, scale, at, label, out);
         if size.is_cramped() && !(scale.font..size.height - scale.font / 2.0).contains(&(at.y + label.at.y)) {
             // There is no room above or below the disc.

@@ -77,7 +77,8 @@ impl Demand {
             if mark.title != mark.id.to_string() {
                 mark.name = format!("{}, {}", mark.title, mark.name);
             }
-            mark.is_dim = pointing.dims_client(mark.id);
+            // The text speaks of an upcoming request, though its client may not exist yet.
+            mark.is_dim = !mark.is_upcoming && pointing.dims_client(mark.id);
             mark.is_in_logs = !mark.is_upcoming && self.leaves_to_logs(mark.id, cluster);
         }
     }
