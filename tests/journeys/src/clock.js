@@ -38,6 +38,11 @@ function takeClock() {
       while (!isReached()) await new Promise(requestFrame);
       isHeld = true;
     },
+    async advance(millis) {
+      frameTime += millis;
+      // The page reads the time in one frame, and is painted by the next.
+      for (let frames = 0; frames < 3; frames++) await new Promise(window.requestAnimationFrame);
+    },
     release() {
       isHeld = false;
     },

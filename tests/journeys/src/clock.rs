@@ -22,6 +22,11 @@ impl Page {
         held.unwrap_or_else(|error| panic!("{condition}: {error}"));
     }
 
+    /// Moves the held time on, and waits until the page has drawn that moment.
+    pub async fn advance_time(&self, millis: u16) {
+        self.eval::<()>("return journeyClock.advance(arguments[0])", vec![json!(millis)]).await;
+    }
+
     /// Lets the time pass again.
     pub async fn release_time(&self) {
         self.eval::<()>("journeyClock.release()", vec![]).await;

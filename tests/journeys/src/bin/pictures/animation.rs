@@ -2,21 +2,17 @@
 
 use png::{BitDepth, BlendOp, ColorType, Compression, DisposeOp, Encoder, Transformations};
 
-/// How long a frame is shown, in hundredths of a second.
-const FRAME_DELAY: u16 = 12;
-/// The same for the first and the last frame.
-const STILL_FRAME_DELAY: u16 = 100;
-
 /// RGBA frames of equal size.
 #[derive(Default)]
 pub struct Animation {
     size: (u32, u32),
-    frames: Vec<Vec<u8>>,
+    /// Each frame's pixels, and how long it is shown, in milliseconds.
+    frames: Vec<(Vec<u8>, u16)>,
 }
 
 impl Animation {
-    /// Adds a PNG as the next frame.
-    pub fn add(&mut self, picture: &[u8]) {
+    /// Adds a PNG as the next frame, which is shown for `millis`.
+    pub fn add(&mut self, picture: &[u8], millis: u16) {
         let mut decoder = png::Decoder::new(std::io::Cursor::new(picture));
         decoder.set_transformations(Transformations::ALPHA | Transformations::EXPAND);
         let mut reader = decoder.read_info().expect("a PNG");
@@ -24,7 +20,7 @@ impl Animation {
         let info = reader.next_frame(&mut pixels).expect("a whole PNG");
         pixels.truncate(info.buffer_size());
         self.size = (info.width, info.height);
-        self.frames.push(pixels);
+        self.frames.push((pixels, millis));
     }
 
     /// Encodes the frames as an APNG file.
@@ -38,11 +34,9 @@ impl Animation {
         encoder.set_dispose_op(DisposeOp::None).expect("it is animated");
         encoder.set_blend_op(BlendOp::Over).expect("it is animated");
         let mut writer = encoder.write_header().expect("memory can be written");
-        for (number, frame) in self.frames.iter().enumerate() {
-            let before = number.checked_sub(1).map(|before| &self.frames[before]);
-            let is_still = number == 0 || number + 1 == self.frames.len();
-            let delay = if is_still { STILL_FRAME_DELAY } else { FRAME_DELAY };
-            writer.set_frame_delay(delay, 100).expect("it is animated");
+        for (number, (frame, millis)) in self.frames.iter().enumerate() {
+            let before = number.checked_sub(1).map(|before| &self.frames[before].0);
+            writer.set_frame_delay(*millis, 1_000).expect("it is animated");
             writer.write_image_data(&changed_pixels(frame, before)).expect("memory can be written");
         }
         writer.finish().expect("memory can be written");

@@ -1,4 +1,4 @@
-//! Generates the README's pictures: `cargo xtask pictures`. There is an animation of `docs/election.raft` and
+//! Generates the README's pictures: `cargo xtask pictures`. There is an animation of a scenario's slides and
 //! a screenshot for each screen size. They show recorded runs, so they are reproducible.
 
 mod animation;
@@ -11,39 +11,19 @@ use base64::engine::general_purpose::STANDARD;
 use journeys::{Page, SCREENS, Screen, long_journey};
 use serde_json::{Value, json};
 
-/// The start, end and frame interval of each scene, in milliseconds of the run. The first is a still picture of the end,
-/// because some viewers show only the first frame, and the run begins with empty logs.
-const SCENES: [(u32, u32, u32); 7] = [
-    (990, 990, 1),
-    (151, 214, 3),
-    (239, 312, 3),
-    (320, 480, 20),
-    (481, 572, 4),
-    (580, 650, 5),
-    (690, 990, 50),
-];
-
-/// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
-const ANIMATION_SCREEN: Screen =
-    Screen { name: "stage", size: (1200, 720), phone: false, presenter_view: false };
-const SCALE: f64 = 0.7;
+/// The number of times that the animation presses *Next*.
+const FILMED_STOPS: usize = 2;
+/// How long a frame of the animation is shown, and how long a stop with its caption, in milliseconds.
+const FRAME_MILLIS: u16 = 100;
+const STOP_MILLIS: u16 = 3_000;
+const MAX_FRAMES_BETWEEN_STOPS: usize = 200;
+/// The factor by which the animation is scaled down, to 840 pixels.
+const SCALE: f64 = 0.65625;
 
 /// Closes the script, which would only clutter the picture.
 const CLOSE_SCRIPT: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
 
-/// Seeks with the slider of the whole run. The film shows a run that plays, so the way back from a seek is hidden.
-const SEEK: &str = "const [moment, done] = arguments;
-    const painted = () => new Promise(then => requestAnimationFrame(() => requestAnimationFrame(then)));
-    painted().then(() => {
-        const slider = document.querySelector('input[aria-label=Moment]');
-        slider.value = moment;
-        slider.dispatchEvent(new Event('input', { bubbles: true }));
-    }).then(painted).then(() => {
-        for (const button of document.querySelectorAll('button'))
-            button.style.visibility = button.textContent === 'Back to now' ? 'hidden' : '';
-    }).then(painted).then(() => done(null))";
-
-/// The screen for Figure 7.
+/// The screen for Figure 7 and the animation.
 const LECTURE_SCREEN: Screen =
     Screen { name: "figure-7", size: (1280, 720), phone: false, presenter_view: true };
 
@@ -73,7 +53,7 @@ fn main() {
         save_screenshot(&page, "practice").await;
 
         open_fresh_page(&page, &LECTURE_SCREEN).await;
-        page.click_button("Present").await;
+        page.send_shortcut("p").await;
         let _: Value =
             page.eval("location.hash = '#lesson=08-repairing-logs&step=the-first-try'", vec![]).await;
         page.wait_for_text("Which followers can take it at once?").await;
@@ -88,7 +68,7 @@ fn main() {
         show_refused_entries(&page).await;
         save_screenshot(&page, "inside").await;
 
-        open_fresh_page(&page, &ANIMATION_SCREEN).await;
+        open_fresh_page(&page, &LECTURE_SCREEN).await;
         film_election(&page).await;
     });
 }
@@ -102,6 +82,10 @@ async fn open_fresh_page(page: &Page, screen: &Screen) {
     let forget_lesson = "history.replaceState(null, '', location.pathname); sessionStorage.clear()";
     let _: Value = page.eval(forget_lesson, vec![]).await;
     page.reload_on_screen(screen, "light").await;
+    // Under the pointer, a slide's controls would stay in sight.
+    if !screen.phone {
+        page.devtools("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": 2, "y": 400 })).await;
+    }
     assert_eq!(
         page.count(".tells-lesson, .tells-puzzle, .tells-case").await,
         0,
@@ -177,24 +161,40 @@ async fn save_screenshot(page: &Page, name: &str) {
     std::fs::write(file, page.screenshot().await).expect("docs/ can be written");
 }
 
+/// Films the slides of a scenario while *Next* plays. The page's time is held, and moves on by one frame at a time.
 async fn film_election(page: &Page) {
-    page.open_file(&docs_folder().join("election.raft"), &ANIMATION_SCREEN).await;
-    let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
-    page.wait_until_idle().await;
+    page.send_shortcut("p").await;
+    let _: Value = page.eval("location.hash = '#scenario=crash'", vec![]).await;
+    page.wait_for_text("watch their timers run down").await;
+    page.wait_until("document.querySelector('.is-slide.paused')").await;
+    page.hold_time().await;
     let mut film = Animation::default();
-    for (from, to, step) in SCENES {
-        for moment in (from..=to).step_by(step as usize) {
-            let _: Value = page.eval_async(SEEK, vec![json!(moment)]).await;
-            film.add(&scaled_screenshot(page).await);
+    film.add(&capture_frame(page).await, STOP_MILLIS);
+    for _ in 0..FILMED_STOPS {
+        page.send_shortcut("PageDown").await;
+        page.advance_time(0).await;
+        let mut frames = 0;
+        while page.count(".frame.paused").await == 0 {
+            frames += 1;
+            assert!(frames <= MAX_FRAMES_BETWEEN_STOPS, "the run doesn't reach its next stop");
+            film.add(&capture_frame(page).await, FRAME_MILLIS);
+            page.advance_time(FRAME_MILLIS).await;
         }
+        assert!(frames > 0, "the run didn't play");
+        film.add(&capture_frame(page).await, STOP_MILLIS);
     }
     let bytes = film.finish();
     assert!(bytes.len() < 1_500_000, "{} bytes are too many for a front page", bytes.len());
     std::fs::write(docs_folder().join("election.png"), bytes).expect("docs/ can be written");
 }
 
-async fn scaled_screenshot(page: &Page) -> Vec<u8> {
-    let (width, height) = ANIMATION_SCREEN.size;
+/// Takes a scaled screenshot, once the controls are out of sight. The animations that follow the held time are paused.
+async fn capture_frame(page: &Page) -> Vec<u8> {
+    let _: Value = page
+        .eval("document.activeElement?.blur(); delete document.documentElement.dataset.awake", vec![])
+        .await;
+    page.wait_until("document.getAnimations().every(it => it.playState !== 'running')").await;
+    let (width, height) = LECTURE_SCREEN.size;
     let clip = json!({ "x": 0, "y": 0, "width": width, "height": height, "scale": SCALE });
     let answer = page.devtools("Page.captureScreenshot", json!({ "format": "png", "clip": clip })).await;
     STANDARD.decode(answer["data"].as_str().unwrap_or_default()).expect("a picture in base64")
