@@ -334,7 +334,7 @@ fn letter_shortcuts_value(visitor: &Visitor) -> &'static str {
 /// Writes the theme, mode, text size and shortcut setting to the root element, where CSS and the key handler read them.
 pub fn apply_preferences(page: &Page) {
     let visitor = page.visitor;
-    let mode = if page.surface.is_presenting { "present" } else { "desk" };
+    let mode = if page.surface.has_large_type() { "present" } else { "desk" };
     if let Some(root) = document().document_element() {
         for (name, value) in [
             ("data-theme", visitor.preferences.theme.name()),

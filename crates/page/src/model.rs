@@ -2,6 +2,7 @@
 
 pub mod action;
 pub mod activity;
+pub mod behaviour;
 pub mod context;
 mod conversions;
 pub mod input;

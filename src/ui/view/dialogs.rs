@@ -110,7 +110,7 @@ fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) 
             main_menu::view(
                 dialog,
                 page.visitor.preferences,
-                page.surface.is_presenting.then_some(page.visitor.text_size),
+                page.surface.has_large_type().then_some(page.visitor.text_size),
                 page.policy().offers_setup(),
                 page.run().map_or(Command::AddServer.into(), actions::add_server),
                 send,

@@ -42,7 +42,7 @@ impl<'a> Page<'a> {
         let tool = match self.activity {
             ActivityRef::Run(..) => self.screen.tool(),
             ActivityRef::Puzzle(open) => {
-                (matches!(open.mode, Mode::Own { .. }) && !self.surface.is_presenting).then_some(Tool::Editor)
+                (matches!(open.mode, Mode::Own { .. }) && !self.surface.asks_class()).then_some(Tool::Editor)
             }
             ActivityRef::Loading(_) | ActivityRef::Connecting | ActivityRef::Practice(_) => None,
         };
@@ -210,7 +210,7 @@ pub(crate) fn escape(screen: &mut Screen, selection: &mut Option<Selection>, eff
 
 /// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
 pub(crate) fn go_to_command(role: &Role, cx: &mut Context) {
-    if !cx.surface.is_embedded || role.lesson().is_some() {
+    if !cx.surface.keeps_layout() || role.lesson().is_some() {
         cx.effects.push(Effect::FocusCommand);
     }
 }

@@ -31,7 +31,8 @@ pub struct Policy {
     /// `None` outside tasks, and on a slide, where an action that the task forbids begins a "what if".
     limits: Option<TaskLimits>,
     origin: RunOrigin,
-    is_embedded: bool,
+    /// Whether the page offers nothing but what it was opened for, as in an embed.
+    is_confined: bool,
     /// Whether a comparison of two runs covers the page.
     is_comparing: bool,
 }
@@ -221,7 +222,7 @@ impl Policy {
             | Owner::Story
             | Owner::RealServers { .. } => false,
         };
-        !is_lesson && !self.is_embedded
+        !is_lesson && !self.is_confined
     }
 
     /// Returns whether the visitor may rewrite the run, as the editor of demos does.
@@ -232,7 +233,7 @@ impl Policy {
                 false
             }
         };
-        is_theirs && !self.is_embedded && self.locks.is_empty() && self.origin == RunOrigin::Simulator
+        is_theirs && !self.is_confined && self.locks.is_empty() && self.origin == RunOrigin::Simulator
     }
 
     /// Returns whether the open task forbids any statement.
@@ -248,7 +249,7 @@ impl Policy {
     /// Returns whether the visitor decides how far time goes, and no lesson, article or script does.
     pub fn leaves_time_to_visitor(&self) -> bool {
         match self.owner {
-            Owner::Visitor | Owner::Story | Owner::RealServers { .. } => !self.is_embedded,
+            Owner::Visitor | Owner::Story | Owner::RealServers { .. } => !self.is_confined,
             Owner::NoRun | Owner::Loading(_) | Owner::Script | Owner::Task => false,
         }
     }

@@ -1,8 +1,8 @@
 //! Where the page is shown. That stays the same from one activity to the next.
 
 use crate::features::article::Article;
-use crate::model::screen::Theme;
 
+/// To find out what to do on a surface, ask one of its [behaviours](super::behaviour), and not its fields.
 #[derive(Clone, Default)]
 pub struct Surface {
     pub is_presenting: bool,
@@ -21,16 +21,4 @@ pub struct Surface {
     pub history_size: Option<(f64, f64)>,
     /// A number that changes whenever the views around the ring must be drawn again.
     pub revision: u32,
-}
-
-impl Surface {
-    /// Returns whether the page is dark with this theme. The presenter view ignores the system's theme, because dark
-    /// pages project badly in a lit room.
-    pub fn is_dark(&self, theme: Theme) -> bool {
-        match theme {
-            Theme::System => self.has_dark_system && !self.is_presenting,
-            Theme::Light => false,
-            Theme::Dark => true,
-        }
-    }
 }

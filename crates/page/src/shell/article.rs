@@ -65,7 +65,7 @@ pub fn update(model: &mut Model, request: ArticleMsg) {
 /// Returns the page key to pass on to the article; `None` while a note or a step is left in that direction.
 pub(crate) fn find_unused_page_key(page: &RunPage, direction: Direction) -> Option<&'static str> {
     let (is_used, key) = match (direction, page.lesson()) {
-        _ if !page.surface.is_embedded || story::find_way_back(page).is_some() => return None,
+        _ if !page.surface.passes_on_input() || story::find_way_back(page).is_some() => return None,
         (Direction::Onward, Some(lesson_state)) => (steps::has_more(lesson_state), "PageDown"),
         (Direction::Back, Some(lesson)) => {
             (lesson.at.step > 0 || page.lecture_position().is_some_and(|position| position > 0), "PageUp")
@@ -79,7 +79,7 @@ pub(crate) fn find_unused_page_key(page: &RunPage, direction: Direction) -> Opti
 /// Returns whether Escape is for the article, because the embed has nothing to close.
 pub(crate) fn takes_escape(page: &Page) -> bool {
     let has_selection = page.run().is_some_and(|run| run.selection.is_some() || run.explanation.is_some());
-    page.surface.is_embedded && !has_selection && page.screen.overlay().is_none()
+    page.surface.passes_on_input() && !has_selection && page.screen.overlay().is_none()
 }
 
 /// Passes a key on to the article.

@@ -30,7 +30,7 @@ use crate::shell::{article, exercises};
 pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     model.place.screen.notice.take_if(|notice| playing::is_about_end(notice));
     if direction == Direction::Onward
-        && model.surface.is_presenting
+        && model.surface.has_clicker()
         && model.try_with_run(timers::start_if_needed).unwrap_or_default()
     {
         return None;
@@ -41,7 +41,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     }
     let narrator = model.page().layout().narrator;
     // A lesson or a story keeps the clicker, unless the class has something to guess.
-    let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.surface.is_embedded;
+    let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.surface.passes_on_input();
     if matches!(narrator, Some(Narrator::Puzzle | Narrator::Case)) {
         exercises::turn(model, direction);
     } else if model.activity().run().and_then(|run| inside::current(run)).is_some() && !is_told
@@ -82,7 +82,7 @@ fn find_final_message(page: &RunPage, narrator: Option<Narrator>) -> Option<Acti
             page.lesson()?,
             &page.visitor.course,
             lessons::show::is_under_way(page.run),
-            page.surface.is_presenting,
+            page.surface.asks_class(),
         ),
         Narrator::Notes => stops::of_notes(page).0,
         Narrator::Card | Narrator::Script | Narrator::Puzzle | Narrator::Case => return None,

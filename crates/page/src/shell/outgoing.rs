@@ -34,7 +34,7 @@ impl Model {
             outgoing.announcements = take(&mut run.transcript.unspoken);
             outgoing.has_written_example = run.guide.has_only_auto_write
                 && take(&mut run.guide.writes_example)
-                && !self.surface.is_embedded;
+                && self.surface.uses_storage();
         }
         if self.visitor.course.review_state.is_daily_unsaved {
             let review_state = &mut Rc::make_mut(&mut self.visitor.course).review_state;

@@ -75,7 +75,7 @@ pub(crate) fn toggle_paper_words(model: &mut Model) {
 
 /// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
 pub(crate) fn set_text_size(model: &mut Model, size: TextSize) {
-    if model.surface.is_presenting {
+    if model.surface.has_large_type() {
         model.visitor.text_size = size;
         model.effects.extend([Effect::Paint, Effect::SavePreferences]);
     }

@@ -89,9 +89,8 @@ pub fn describe_copy(done: bool) -> &'static str {
 fn show_dialog(model: &mut Model, locks: Locks) {
     model.with_run(|run, _, _| run.timeline.playback_mut().pause(Pause::Share));
     let options = Options { locks, ..Options::default() };
-    let of_lesson = model.page().is_staged()
-        || model.page().shows_puzzles()
-        || model.page().unmodified_scenario().is_some();
+    let of_lesson =
+        model.page().behaviour().shares_activity() || model.page().unmodified_scenario().is_some();
     let size = model.place.screen.sharing.size;
     model.place.screen.sharing = Sharing {
         here: model.activity().run().is_none_or(|run| notes::slide(run).count == 0)

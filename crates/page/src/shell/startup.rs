@@ -55,7 +55,7 @@ impl Model {
                 model.show_requested_picture(picture);
             }
         }
-        if !model.surface.is_embedded && (memory.is_some() || !model.visitor.saved_runs.all.is_empty()) {
+        if model.surface.uses_storage() && (memory.is_some() || !model.visitor.saved_runs.all.is_empty()) {
             model.request_storage(Request::Refresh);
         }
         Rc::make_mut(&mut model.visitor.course).review_state.daily = input.daily_challenge;

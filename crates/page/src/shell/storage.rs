@@ -42,7 +42,7 @@ pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> 
             return Vec::new();
         }
         // An embed neither restores nor saves the visitor's runs.
-        _ if access.model.surface.is_embedded => return Vec::new(),
+        _ if !access.model.surface.uses_storage() => return Vec::new(),
         Effect::SaveRun => access.save_open_run(),
         Effect::SaveClosedRun { name, text } => access.save_closed_run(name, text),
         Effect::RenameRun(old) => access.rename_open_run(old),
@@ -107,7 +107,7 @@ pub fn run_requests(storage: &dyn Storage, model: &mut Model) -> Vec<Msg> {
                 }
             }
             Request::SaveLecture { runs, presents } => access.keep_lecture(&runs, presents),
-            Request::SaveLecturePlace(_) if access.model.surface.is_embedded => {}
+            Request::SaveLecturePlace(_) if !access.model.surface.uses_storage() => {}
             Request::SaveLecturePlace(place) => access.work().save_lecture_place(place),
             Request::SaveBackup => access.save_backup(),
             Request::SwitchStudent(student) => {
@@ -213,7 +213,7 @@ impl<'a> Access<'a> {
 
     /// Lets the next visit begin with the open run, unless that run is a "what if" in a lesson or a built-in story.
     fn set_open(&mut self) {
-        if self.model.page().role().is_some_and(|role| role.lesson().is_none() && !role.is_built_in_story()) {
+        if self.model.page().behaviour().reopens_run() {
             let name = self.name.clone();
             self.work().set_open(&name);
         }
@@ -248,7 +248,7 @@ impl<'a> Access<'a> {
     }
 
     fn save_backup(&mut self) {
-        if autosave::needs_saving(&self.model.page()) && !self.model.surface.is_embedded {
+        if autosave::needs_saving(&self.model.page()) && self.model.surface.uses_storage() {
             self.save_open_run();
         }
         let text = backup::write(self.work().make_backup());
@@ -273,7 +273,7 @@ impl<'a> Access<'a> {
             is_available: self.storage.is_available(),
         };
         // An embed stores no runs, so its places need the texts that it has closed.
-        if !self.model.surface.is_embedded {
+        if self.model.surface.uses_storage() {
             self.model.services.pending.texts = Rc::new(runs);
         }
         let moved = match self.is_reused {

@@ -87,7 +87,7 @@ fn apply_message(model: &mut Model, msg: Msg) -> bool {
         // Side effects run after a render.
         needs_full_render |= model.effects.len() > effects;
     }
-    if model.place.screen.panes_to_save(&model.surface) != saved_panes && !model.surface.is_embedded {
+    if model.place.screen.panes_to_save(&model.surface) != saved_panes && model.surface.uses_storage() {
         model.effects.push(Effect::SavePanes);
     }
 

@@ -29,7 +29,7 @@ pub(crate) fn is_disposable(page: &RunPage) -> bool {
 /// Returns whether the run has changes worth saving. A lesson's run is not saved until the user takes it
 /// over.
 pub fn needs_saving(page: &Page) -> bool {
-    (page.lesson().is_none() || page.is_away()) && page.with_run().is_some_and(|page| is_touched(&page))
+    page.behaviour().saves_run() && page.with_run().is_some_and(|page| is_touched(&page))
 }
 
 fn is_touched(page: &RunPage) -> bool {
@@ -113,7 +113,7 @@ impl Page<'_> {
     /// Returns whether closing the page would lose a run, a change to the lecture or a result code.
     pub fn has_unsaved_work(&self) -> bool {
         let pending = &self.services.pending;
-        let has_code = pending.has_code && !self.surface.is_embedded;
+        let has_code = pending.has_code && self.surface.uses_storage();
         self.run().is_some_and(|run| run.save_error.is_some())
             || !pending.runs.is_empty()
             || pending.has_refused_edits

@@ -208,7 +208,7 @@ fn what_if_items(page: &Page) -> impl Iterator<Item = Item> {
         ),
         (phrase!("editor.title"), phrase!("palette.editor.hint"), Action::Tool(ToolAction::EditLogs)),
     ];
-    let items = items.into_iter().filter(|_| page.lesson().is_none() && !page.surface.is_embedded);
+    let items = items.into_iter().filter(|_| page.lesson().is_none() && page.surface.offers_detours());
     items.map(|(name, hint, msg)| {
         Item::new(phrase!("message.group_settings").text(), name.text(), hint.text(), msg)
     })

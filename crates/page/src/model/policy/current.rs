@@ -6,9 +6,7 @@ use crate::model::page::{ActivityRef, Page};
 
 impl Page<'_> {
     pub fn policy(&self) -> Policy {
-        let task = self
-            .lesson()
-            .filter(|lesson| lesson.is_staged() && lesson.task().is_some() && !self.surface.is_presenting);
+        let task = self.lesson().filter(|lesson| lesson.task().is_some() && self.behaviour().enforces_task());
         Policy {
             owner: find_owner(self),
             locks: self.visitor.locks,
@@ -18,7 +16,7 @@ impl Page<'_> {
                 Some(player) if player.recording().is_real() => RunOrigin::BranchOfRealServers,
                 Some(_) | None => RunOrigin::Simulator,
             },
-            is_embedded: self.surface.is_embedded,
+            is_confined: !self.surface.offers_detours(),
             is_comparing: self.comparison_shown().is_some(),
         }
     }

@@ -161,7 +161,7 @@ fn announce_closed(page: &Page, name: &str) -> Option<Notice> {
     if let Some(warning) = autosave::warn_if_unsaved(page.services, name) {
         return Some(warning);
     }
-    let is_shown_to_class = page.surface.is_presenting || page.lecture.is_on();
+    let is_shown_to_class = !page.surface.reports_on_storage() || page.lecture.is_on();
     let is_news = page.visit.has_replaced(name, page.is_own())
         && page.visitor.saved_runs.has(name)
         && !is_shown_to_class;
@@ -169,7 +169,7 @@ fn announce_closed(page: &Page, name: &str) -> Option<Notice> {
 }
 
 fn announce_outdated(page: &RunPage, name: String) -> Option<Notice> {
-    if name != page.run.name || page.surface.is_presenting || !autosave::needs_saving(page) {
+    if name != page.run.name || !page.surface.reports_on_storage() || !autosave::needs_saving(page) {
         return None;
     }
     if !page.visitor.saved_runs.has(&name) {

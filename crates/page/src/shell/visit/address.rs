@@ -90,7 +90,7 @@ fn has_menu_as_cover(page: &Page) -> bool {
 /// Brings the browser's history up to date with the model.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn sync(model: &mut Model) {
-    let is_embedded = model.surface.is_embedded;
+    let adds_entries = model.surface.owns_history();
     let place = model.visit.here.id;
     if std::mem::take(&mut model.visit.bar.is_unmarked) {
         let bar = &mut model.visit.bar;
@@ -104,8 +104,7 @@ pub fn sync(model: &mut Model) {
         // A lecture has one entry, which also serves a case's mistake and a puzzle's run.
         let stays_in_lecture = model.place.lecture.is_on() && left.is_some_and(|left| left.is_in_lecture);
         let is_needed = !stays_in_lecture && left.is_some_and(|left| !entry.is_cover || left.is_covered);
-        // An embed shares the browser's history with the article around it.
-        model.visit.bar.write(HistoryEntry::new(place, 0), address, is_needed && !is_embedded);
+        model.visit.bar.write(HistoryEntry::new(place, 0), address, is_needed && adds_entries);
         model.visit.bar.covers = 0;
     }
     let address = derive(&model.page());
@@ -116,7 +115,7 @@ pub fn sync(model: &mut Model) {
         bar.covers = 0;
     }
     let is_newly_covered = covers > std::mem::replace(&mut bar.covers, covers);
-    if is_newly_covered && covers > bar.entry.covers() && !is_embedded {
+    if is_newly_covered && covers > bar.entry.covers() && adds_entries {
         for count in bar.entry.covers() + 1..=covers {
             bar.write(HistoryEntry::new(place, count), address.clone(), true);
         }

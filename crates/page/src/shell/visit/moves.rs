@@ -171,7 +171,7 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
 fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Place) {
     // An article has chosen the picture of its embed, and has sized the embed for that picture.
     let screen = &model.place.screen;
-    if model.surface.is_embedded && screen.lesson_view.is_none() {
+    if model.surface.keeps_layout() && screen.lesson_view.is_none() {
         next.screen.open.set_picture(screen.open.picture().filter(|_| !screen.is_chart_subject));
     }
     model.place = next;

@@ -46,7 +46,7 @@ pub fn write(page: &Page) -> Option<String> {
         course.find_results().map(|it| results::store(it, course.results.is_some())).unwrap_or_default();
     let has_only_watched =
         page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty();
-    if page.surface.is_embedded || has_only_watched && course.attempts.is_empty() && marks.is_empty() {
+    if !page.surface.uses_storage() || has_only_watched && course.attempts.is_empty() && marks.is_empty() {
         return None;
     }
     let mut room = MAX_STORED_BYTES;
@@ -125,7 +125,7 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     }
     let position = places.iter().position(|place| memory.entry.is_some_and(|entry| entry.place == place.id));
     let position = position.filter(|position| position + 1 < places.len() || memory.has_same_address);
-    if !model.surface.is_embedded {
+    if model.surface.uses_storage() {
         results::restore(model, &marks, position.is_some());
     }
     let Some((position, entry)) = position.zip(memory.entry) else { return false };
