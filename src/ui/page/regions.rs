@@ -73,11 +73,7 @@ impl App {
             Some(Narrator::Card) => "tells-card",
             Some(Narrator::Notes) => "tells-notes",
             Some(Narrator::Script) => "tells-lines",
-            Some(Narrator::Lesson)
-                if page.surface.is_presenting && !page.surface.is_small && slide.is_none() =>
-            {
-                "tells-what-if"
-            }
+            Some(Narrator::Lesson) if page.surface.has_slides() && slide.is_none() => "tells-what-if",
             Some(Narrator::Lesson) => "tells-lesson",
             Some(Narrator::Puzzle) => "tells-puzzle",
             Some(Narrator::Case) => "tells-case",
@@ -270,7 +266,7 @@ impl App {
                             if page.run.viewport.scene.is_some() { { view::history::view(page, send) } } else if page.run.chart.scene.is_some() { { view::chart::view(page, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={ring.frame.clone()} now={ring.now} selection={page.run.selection} select={self.select.clone()}
-                                say={self.on_statement.clone()} reduced_motion={page.run.timeline.playback().reduced_motion} blink={page.run.timeline.min_visible_flight()} present={page.surface.is_presenting}
+                                say={self.on_statement.clone()} reduced_motion={page.run.timeline.playback().reduced_motion} blink={page.run.timeline.min_visible_flight()} present={page.surface.has_large_type()}
                                 lost={ring.lost.clone()} parting={page.screen.parting} part={self.on_partition_edit.clone()} on_drag={self.on_message_drag.clone()}
                                 plain={!has_paper_words()} quiz={page.is_asking()} {suggestion}
                                 playing={page.run.timeline.playback().playing} upcoming={page.lesson().map(|lesson| requests::upcoming(lesson, &page.run.timeline.frame().cluster)).unwrap_or_default()}
@@ -351,7 +347,7 @@ fn shows_commands(page: &Page) -> bool {
 fn has_action_row(page: &Page) -> bool {
     match page.layout().narrator {
         Some(Narrator::Lesson) => {
-            page.surface.is_presenting && page.lesson().is_some_and(|open| lessons::slide::has_actions(open))
+            page.surface.asks_class() && page.lesson().is_some_and(|open| lessons::slide::has_actions(open))
         }
         Some(Narrator::Puzzle | Narrator::Case) => false,
         Some(Narrator::Card | Narrator::Notes | Narrator::Script) | None => true,

@@ -45,7 +45,7 @@ pub(crate) fn view(round: &Rc<Round>, page: &Page, send: &Callback<Msg>) -> Html
         (LoadState::Here(bank), None) if round.is_over() => summary::view(
             round,
             bank,
-            (!page.surface.is_presenting).then_some(&course.practice().mastery),
+            page.surface.records_answers().then_some(&course.practice().mastery),
             send,
         ),
         (LoadState::Here(bank), None) => unknown(round, bank, send),
@@ -124,7 +124,7 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, page: &Page, send: &Callb
             if let Some((open, given)) = shown.value.zip(asked.given).filter(|_| !is_revealed) {
                 { value::question(open, &words::name_answer(&shown.case, given.answer), send) }
             } else if !is_revealed {
-                { question(shown, page.surface.is_presenting, send) }
+                { question(shown, page.surface.asks_class(), send) }
             } else if round.state.shows_twin {
                 { twin(round, page, shown, send) }
             } else if let Some((missed, said)) = shown.value.zip(asked.given.filter(|it| it.is_right).and_then(|it| it.wrong_value)) {
@@ -136,7 +136,7 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, page: &Page, send: &Callb
     }
 }
 
-fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html {
+fn question(shown: &Replayed, asks_class: bool, send: &Callback<Msg>) -> Html {
     let [question, yes, no] = words::ask(&shown.case);
     let choice = |label: Phrase, answer, name: &'static str| {
         html! {
@@ -148,7 +148,7 @@ fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html
             // A screen reader reads this heading when it gets the focus, which is before the cards. The announcement of the case
             // repeats the question after the cards, so that it is the last thing that the learner hears.
             <h2 tabindex="-1">{ question.to_string() }</h2>
-            if is_presenting { <p class="aside">{ phrase!("decide.hands").text() }</p> }
+            if asks_class { <p class="aside">{ phrase!("decide.hands").text() }</p> }
             <div class="case-buttons choices">{ choice(yes, true, "yes") }{ choice(no, false, "no") }</div>
         </div>
     }
@@ -172,7 +172,7 @@ fn verdict(
     let is_right = asked.given.is_some_and(|given| given.is_right);
     let is_due = !is_right && asked.disclosure != Disclosure::Played;
     // A learner who was right has no mistake to play, but a class may want to see it.
-    let is_dangerous = shown.is_dangerous() && (!is_right || page.surface.is_presenting);
+    let is_dangerous = shown.is_dangerous() && (!is_right || page.surface.asks_class());
     let play = if mark == Some("wrong") { phrase!("decide.see") } else { phrase!("decide.play") };
     html! {
         <div class="case-side" data-marked={mark}>

@@ -68,7 +68,7 @@ enum Pointer {
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let Some(scene) = page.run.chart.scene.clone().map(SharedScene) else { return Html::default() };
     let min_scale =
-        if page.surface.is_presenting { PRESENTED_SCALE * page.visitor.text_size.scale() } else { 1.0 };
+        if page.surface.has_large_type() { PRESENTED_SCALE * page.visitor.text_size.scale() } else { 1.0 };
     html! { <ClientsChart {scene} {min_scale} send={send.clone()} /> }
 }
 

@@ -48,7 +48,7 @@ struct Props {
     /// The servers picked as an answer, or `None` if no question asks for servers.
     picked: Option<Vec<ServerId>>,
     is_quiz: bool,
-    is_embedded: bool,
+    passes_on_wheel: bool,
     send: Callback<Msg>,
 }
 
@@ -73,7 +73,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     html! {
         <Diagram {scene} reading={Moment(page.run.timeline.throttled_frame().frame.clone())} visible={(!page.run.timeline.playback().playing).then(|| viewport.visible())}
             {away} highlights={highlights::collect(page)} selection={page.run.selection} picked={answers::picked_servers(page)}
-            is_quiz={page.is_asking()} is_embedded={page.surface.is_embedded} send={send.clone()} />
+            is_quiz={page.is_asking()} passes_on_wheel={page.surface.passes_on_input()} send={send.clone()} />
     }
 }
 

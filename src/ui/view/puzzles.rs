@@ -45,7 +45,7 @@ impl Props {
         Props {
             puzzles: puzzles.clone(),
             is_shown: page.shows_puzzles(),
-            is_presented: page.surface.is_presenting,
+            is_presented: page.surface.asks_class(),
             locks: page.visitor.locks,
             send: send.clone(),
         }

@@ -113,7 +113,7 @@ fn update(viewport: &mut Viewport, page: &RunPage, wall: Option<f64>) {
         level: viewport.level,
         has_paper_words: page.has_paper_words(),
         servers: page.run.timeline.player().timeline().lanes.len(),
-        is_presented: page.surface.is_presenting,
+        is_presented: page.surface.has_large_type(),
         has_data: lessons::subject::of(page).has_data,
     };
     let present = Present {

@@ -177,7 +177,7 @@ fn answer(open: &mut Puzzles, cx: &mut Context, guess: Option<Guess>) {
     let Mode::Practice { number, puzzle, feedback, .. } = &mut open.mode else { return };
     let feedback = feedback.insert(Rc::new(puzzle.judge(guess.as_ref())));
     // In the presenter view, the answers are the class's.
-    if let Some((is_right, _)) = feedback.judgement.as_ref().filter(|_| !cx.surface.is_presenting) {
+    if let Some((is_right, _)) = feedback.judgement.as_ref().filter(|_| cx.surface.records_answers()) {
         cx.request(Request::Record(Achievement::Puzzle { number: *number, is_right: *is_right }));
     }
     if let Some(name) = feedback.misconception {
@@ -235,12 +235,12 @@ pub fn turn(open: &mut Puzzles, cx: &mut Context, direction: Direction) {
 /// Does the next thing for a clicker: reveals the answer, plays it, or asks the next question.
 fn advance(open: &mut Puzzles, cx: &mut Context) {
     let is_locked = cx.visitor.locks.has(Lock::Solutions);
-    let is_visible = matches!(open.mode, Mode::Own { .. }) && !cx.surface.is_presenting;
+    let is_visible = matches!(open.mode, Mode::Own { .. }) && !cx.surface.asks_class();
     // While presenting, go to the next question instead of playing the answer's run, which would interrupt the
     // questions. The run can still be started with its own button.
     let has_question = matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len());
     let run = open.answer().and_then(|answer| answer.runs.first()).map(|(_, run)| *run);
-    let run = run.filter(|_| !(has_question && cx.surface.is_presenting));
+    let run = run.filter(|_| !(has_question && cx.surface.asks_class()));
     match (open.progress, run, &open.mode) {
         (Disclosure::Hidden, _, mode) if !is_locked && !is_visible => {
             let picked = if let Mode::Practice { picked, .. } = mode { picked.clone() } else { Vec::new() };

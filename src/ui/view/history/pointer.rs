@@ -34,8 +34,8 @@ fn locate(event: &Event, (x, y): (i32, i32), is_upright: bool) -> (f64, f64) {
 
 #[hook]
 pub(super) fn use_handlers(props: &Props) -> Handlers {
-    let (send, is_upright, is_embedded) =
-        (&props.send, props.scene.0.room.style.is_upright(), props.is_embedded);
+    let (send, is_upright, passes_on_wheel) =
+        (&props.send, props.scene.0.room.style.is_upright(), props.passes_on_wheel);
     let point = move |event: &MouseEvent| locate(event, (event.client_x(), event.client_y()), is_upright);
     let down = forward(send, move |event: PointerEvent| {
         // A failed capture is harmless: the drag then ends at the element's edge.
@@ -71,7 +71,7 @@ pub(super) fn use_handlers(props: &Props) -> Handlers {
     });
     // In an embed, the wheel scrolls the article unless Ctrl is held. Likewise, it scrolls rows that don't all fit.
     let wheel = forward(send, move |event: WheelEvent| {
-        let scrolls = is_embedded || !is_upright && scrolls_rows(&event);
+        let scrolls = passes_on_wheel || !is_upright && scrolls_rows(&event);
         let message = (!scrolls || event.ctrl_key()).then(|| read_wheel(&event, point(&event).0, is_upright));
         message.inspect(|_| event.prevent_default())
     });

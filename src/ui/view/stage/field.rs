@@ -57,15 +57,14 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         .zip(queue::other_target(&page.run.stage, &page.run.timeline.frame().cluster))
         .filter(|_| page.lesson().is_none() && !page.visitor.runs_lines_exactly);
     // A class must still see the answers while the lecturer corrects a mistake.
-    let has_answers =
-        page.run.stage.mistake.is_none() || page.surface.is_presenting && !page.surface.is_small;
+    let has_answers = page.run.stage.mistake.is_none() || page.surface.asks_class() && !page.surface.is_small;
     let placeholder = if stage::is_in_own_past(page) {
         Some(phrase!("field.placeholder.past").to_string())
     } else if has_tool && page.surface.is_small && guide::awaits_play(page.run) {
         // A phone has no room for the headline beside *Commands*.
         Some(phrase!("time.awaits_play").to_string())
     } else {
-        page.surface.is_presenting.then(|| answers::describe_unlisted(page)).flatten()
+        page.surface.asks_class().then(|| answers::describe_unlisted(page)).flatten()
     };
     html! {
         <div class="command">

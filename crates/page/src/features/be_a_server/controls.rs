@@ -68,7 +68,7 @@ pub fn update(round: &mut Round, cx: &mut Context, msg: PracticeAction) {
 /// Adds the marks of the open case to the learner's progress. `counts_answer` is `false` if its yes or no is there already.
 fn add_to_progress(round: &Round, cx: &mut Context, given: Given, counts_answer: bool) {
     // In the presenter view, the answers are the class's.
-    let Some(shown) = round.shown.as_ref().filter(|_| !cx.surface.is_presenting) else { return };
+    let Some(shown) = round.shown.as_ref().filter(|_| cx.surface.records_answers()) else { return };
     let topic = shown.case.topic;
     let missed_topic = given.wrong_value.and(shown.value).map(|question| question.topic);
     if counts_answer && missed_topic != Some(topic) {
@@ -104,7 +104,7 @@ pub fn turn(round: &mut Round, cx: &mut Context, direction: Direction) {
         Direction::Onward if is_hidden && !cx.visitor.locks.has(Lock::Solutions) => {
             round.disclose(Disclosure::Revealed);
         }
-        Direction::Onward if has_unseen_mistake(round, cx.surface.is_presenting) => {
+        Direction::Onward if has_unseen_mistake(round, cx.surface.asks_class()) => {
             update(round, cx, PracticeAction::Watch)
         }
         Direction::Onward => update(round, cx, PracticeAction::Next),
@@ -112,9 +112,9 @@ pub fn turn(round: &mut Round, cx: &mut Context, direction: Direction) {
 }
 
 /// Returns whether a mistake is due to be played. A learner who was right needn't see it, but a class does.
-fn has_unseen_mistake(round: &Round, is_presenting: bool) -> bool {
+fn has_unseen_mistake(round: &Round, asks_class: bool) -> bool {
     let Some((asked, shown)) = round.asked().zip(round.shown.as_ref()) else { return false };
-    let is_wanted = is_presenting || asked.given.is_none_or(|given| !given.is_right);
+    let is_wanted = asks_class || asked.given.is_none_or(|given| !given.is_right);
     is_wanted && asked.disclosure == Disclosure::Revealed && shown.is_dangerous()
 }
 

@@ -138,7 +138,10 @@ fn offer_to_break_rule(page: &RunPage, statement: Statement) -> Option<Notice> {
     let rule = page.run.timeline.player().checked().cluster.find_refusing_rule(&statement);
     let rule = rule.filter(|rule| rule.info().breaks.is_some())?;
     let statements = vec![Statement::Break(vec![rule]), statement];
-    if !page.policy().allows_all(&statements) || page.run.timeline.runs_script() || page.surface.is_embedded {
+    if !page.policy().allows_all(&statements)
+        || page.run.timeline.runs_script()
+        || !page.surface.offers_detours()
+    {
         return None;
     }
     let text = phrase!("notice.refused_by_rule", rule = name_rule(rule)).to_string();
@@ -187,7 +190,7 @@ fn announce_fork(run: &mut Run, cx: &mut Context, statement: &Statement, fork: &
     };
     run.explanation = None;
     // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.
-    if cx.surface.is_embedded {
+    if !cx.surface.shows_branches() {
         run.print(LineContent::Remark(description));
     } else {
         cx.screen.notice = Some(Notice::new(

@@ -41,11 +41,11 @@ pub fn current(page: &Page) -> Option<Stops<Action>> {
         }
         Narrator::Lesson => {
             let is_playing = page.run().is_some_and(show::is_under_way);
-            Some(lesson::of(page.lesson()?, &page.visitor.course, is_playing, page.surface.is_presenting))
+            Some(lesson::of(page.lesson()?, &page.visitor.course, is_playing, page.surface.asks_class()))
         }
         Narrator::Case => page.practice().map(|round| of_round(round)),
         Narrator::Puzzle => page.puzzles().map(|puzzles| {
-            of_puzzles(puzzles, shows_all_answers(puzzles, page.surface.is_presenting, page.visitor.locks))
+            of_puzzles(puzzles, shows_all_answers(puzzles, page.surface.asks_class(), page.visitor.locks))
         }),
     }
 }
@@ -84,8 +84,11 @@ pub fn of_notes(page: &RunPage) -> (Stops<Action>, String) {
     if let Some(scenario) = page.unmodified_scenario() {
         add_scenario(&mut stops, scenario);
         if is_last {
-            stops.next =
-                if page.surface.is_embedded { stops.extras[0].clone() } else { after_scenario(scenario) };
+            stops.next = if !page.surface.offers_detours() {
+                stops.extras[0].clone()
+            } else {
+                after_scenario(scenario)
+            };
         }
     } else if let Role::Story(Story::Situation(example)) = page.role {
         add_situation(&mut stops, example);
@@ -147,7 +150,7 @@ fn compare_figure_8() -> Control<Action> {
 /// decides. Empty for any other run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn offer_figure_8(page: &Page) -> Vec<Control<Action>> {
-    let shown = page.unmodified_scenario().filter(|_| !page.surface.is_embedded);
+    let shown = page.unmodified_scenario().filter(|_| page.surface.offers_detours());
     let [lost, kept] = figure_8_endings();
     match FIGURE_8_ENDINGS.iter().position(|ending| shown == Some(ending)) {
         Some(0) => vec![compare_figure_8(), kept],
@@ -161,7 +164,7 @@ fn add_own_run(stops: &mut Stops<Action>, page: &RunPage) {
     stops.summary = phrase!("notes.keys").to_string();
     stops.leave = Control::new(phrase!("notes.hide").text(), Action::Leave(LeaveAction::Scenario))
         .only_if(!page.surface.is_presenting);
-    if page.surface.is_embedded || editor::is_offered(page) {
+    if !page.surface.offers_detours() || editor::is_offered(page) {
         return;
     }
     if page.policy().allows_editing() {

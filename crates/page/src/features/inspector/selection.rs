@@ -53,8 +53,7 @@ pub fn select(run: &mut Run, cx: &mut Context, selection: Option<Selection>) {
     run.selection = selection;
     cx.screen.hides_menu = false;
     // An entry has no actions, and so no menu.
-    if matches!(selection, Some(Selection::Entry(..))) && !cx.surface.is_presenting && !cx.surface.is_embedded
-    {
+    if matches!(selection, Some(Selection::Entry(..))) && cx.surface.opens_inside_on_selection() {
         cx.screen.open_tool(Tool::Inside);
     }
 }

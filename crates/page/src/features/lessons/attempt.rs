@@ -79,7 +79,7 @@ pub(super) fn forget(lesson: &LessonState, cx: &mut Context) {
 
 /// Lets a task that has just loaded go on from its kept attempt. A class doesn't see what the lecturer has rehearsed.
 pub(crate) fn request_resume(lesson: &LessonState, cx: &mut Context) {
-    if is_open(lesson) && !cx.surface.is_presenting {
+    if is_open(lesson) && cx.surface.records_answers() {
         cx.request(Request::ResumeAttempt);
     }
 }

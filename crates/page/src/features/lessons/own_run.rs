@@ -33,7 +33,7 @@ pub(crate) fn adopt_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Co
     }
     Rc::make_mut(lesson).at.away = true;
     // In front of a class, the "what if" waits for Next, so that everybody can predict what happens.
-    let is_presented = cx.surface.is_presenting || lesson.is_in_lecture;
+    let is_presented = cx.surface.asks_class() || lesson.is_in_lecture;
     run.timeline.playback_mut().pause(if is_presented { Pause::Chosen } else { Pause::Waiting });
     *run.timeline.segment_mut() = None;
     run.timeline.wait_for(Vec::new());

@@ -36,7 +36,7 @@ pub(crate) fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn sync_lesson(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
-    let is_improvised = cx.surface.is_presenting && lesson.at.away;
+    let is_improvised = cx.surface.asks_class() && lesson.at.away;
     if lesson.at.is_improvised != is_improvised {
         Rc::make_mut(lesson).at.is_improvised = is_improvised;
     }
@@ -141,7 +141,7 @@ fn judge_answer(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     let all_hold = |goals: &[Goal]| goals.iter().all(|goal| run.timeline.player().holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
-        _ if cx.surface.is_presenting => None,
+        _ if !cx.surface.records_answers() => None,
         Some(chosen) if happened[chosen] => Some(StepOutcome::Right),
         Some(_) => Some(StepOutcome::Wrong),
         None => lesson.at.is_answered_freely().then_some(StepOutcome::Wrong),
@@ -181,7 +181,7 @@ fn record_success(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context)
             let id = sheet.challenge.id.clone();
             cx.request(Request::Record(Achievement::Challenge { id, actions: grade.actions, code }));
         }
-        let mark = if cx.surface.is_presenting { StepOutcome::Seen } else { StepOutcome::Right };
+        let mark = if cx.surface.records_answers() { StepOutcome::Right } else { StepOutcome::Seen };
         record_outcome(lesson, cx, mark);
     }
 }
@@ -250,7 +250,7 @@ pub(crate) fn before_action(
 /// Returns whether an action counts towards the open task, rather than beginning a "what if".
 fn is_for_task(role: &Role, cx: &Context, statement: &Statement) -> bool {
     role.lesson().is_some_and(|lesson| {
-        lesson.task().is_some() && (!cx.surface.is_presenting || slide::is_attempt(lesson, statement))
+        lesson.task().is_some() && (!cx.surface.asks_class() || slide::is_attempt(lesson, statement))
     })
 }
 

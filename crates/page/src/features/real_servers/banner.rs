@@ -77,7 +77,7 @@ impl Banner {
     pub fn of(page: &Page) -> Option<Banner> {
         let is_needed = page.services.live.is_some()
             || page.run().is_some_and(|run| run.timeline.player().recording().is_real())
-                && !page.surface.is_embedded;
+                && page.surface.offers_detours();
         is_needed.then(|| describe(page))
     }
 

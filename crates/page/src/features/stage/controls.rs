@@ -208,6 +208,6 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
     // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
     // command does.
     let covers_ring = cx.surface.is_small && cx.screen.tool() != Some(Tool::Commands);
-    let releases_field = (cx.surface.is_presenting || covers_ring) && cx.screen.field.input.is_empty();
+    let releases_field = (cx.surface.has_clicker() || covers_ring) && cx.screen.field.input.is_empty();
     cx.effects.extend(releases_field.then_some(Effect::LeaveLine));
 }

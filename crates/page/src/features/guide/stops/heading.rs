@@ -32,7 +32,7 @@ pub fn of(page: &Page) -> Option<Heading> {
         Some(both) => both.what_if.is_some(),
         None => page.with_run().and_then(|page| find_way_back(&page)).is_some(),
     };
-    let is_what_if = has_left_story && !page.surface.is_embedded;
+    let is_what_if = has_left_story && page.surface.shows_branches();
     match super::current(page) {
         None if !is_what_if && !page.lecture.is_on() => None,
         stops => Some(describe(page, stops, is_what_if)),
