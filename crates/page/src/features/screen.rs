@@ -1,5 +1,6 @@
 //! Works out the layout, and opens and closes tools and menus.
 
+pub mod layers;
 pub mod panes;
 
 use std::rc::Rc;
@@ -8,17 +9,15 @@ use crate::base::selection::Selection;
 use crate::features::commands;
 use crate::features::compare::state::RunComparison;
 use crate::features::lessons;
-use crate::features::lessons::state::{LessonAction, LessonState};
+use crate::features::lessons::state::LessonState;
 use crate::features::puzzles::state::Mode;
 use crate::features::story::notes;
-use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::layout::{Layout, LibraryTab, Narrator, Overlay, Picture, SurfaceKind, Tool};
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::page::{ActivityRef, Page};
-use crate::model::press::Focus;
 use crate::model::run::Run;
 use crate::model::screen::{Dialog, Screen};
 use crate::timeline::job::Job;
@@ -167,44 +166,6 @@ pub(crate) fn report_copied_picture(screen: &mut Screen, name: &str) {
         screen.status = text;
     } else {
         screen.notice = Some(Notice { text, offer: None });
-    }
-}
-
-/// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
-/// and last the presenter view. Escape never leaves a lesson, because that would lose work.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn message_for_escape(page: &Page, focus: Focus) -> Action {
-    let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.stage.mistake.is_some());
-    if page.run().is_some_and(|run| run.timeline.skip().is_some()) {
-        Action::Time(TimeAction::StopSkip)
-    } else if page.run().is_some_and(|run| run.timeline.is_seeking_far()) && page.screen.overlay().is_none() {
-        Action::Time(TimeAction::PlayOrPause)
-    } else if page.screen.overlay().is_some() || is_typing || page.has_menu() || page.screen.parting {
-        Action::Escape
-    } else if page.screen.tool().is_some() && !page.shows_puzzles() {
-        Action::Tool(ToolAction::Close)
-    } else if page.screen.aside.is_some() && page.lesson().is_some() {
-        Action::Lesson(LessonAction::CloseAside)
-    } else if page.surface.is_presenting
-        && !page.surface.is_embedded
-        && page.run().is_none_or(|run| run.selection.is_none())
-    {
-        Action::Page(PageAction::Present)
-    } else {
-        Action::Escape
-    }
-}
-
-/// Closes the dialog, or ends grouping, or else clears the selection.
-pub(crate) fn escape(screen: &mut Screen, selection: &mut Option<Selection>, effects: &mut Vec<Effect>) {
-    if screen.overlay().is_some() {
-        screen.dialog = None;
-    } else if screen.parting {
-        screen.parting = false;
-    } else {
-        screen.close_if_open(Tool::Why);
-        close_menu(screen, selection);
-        effects.push(Effect::LeaveLine);
     }
 }
 

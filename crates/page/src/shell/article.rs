@@ -18,7 +18,7 @@ use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::page::{Page, RunPage};
+use crate::model::page::RunPage;
 use crate::model::policy::Refusal;
 use crate::model::run::Run;
 use crate::model::screen::Theme;
@@ -74,12 +74,6 @@ pub(crate) fn find_unused_page_key(page: &RunPage, direction: Direction) -> Opti
         (Direction::Back, None) => (notes::find(page.run, direction).is_some(), "PageUp"),
     };
     (!is_used).then_some(key)
-}
-
-/// Returns whether Escape is for the article, because the embed has nothing to close.
-pub(crate) fn takes_escape(page: &Page) -> bool {
-    let has_selection = page.run().is_some_and(|run| run.selection.is_some() || run.explanation.is_some());
-    page.surface.passes_on_input() && !has_selection && page.screen.overlay().is_none()
 }
 
 /// Passes a key on to the article.

@@ -21,7 +21,7 @@ use crate::features::lessons::state::LessonAction;
 use crate::features::log_editor;
 use crate::features::reads;
 use crate::features::runs::NewPace;
-use crate::features::screen::{self, panes};
+use crate::features::screen::{self, layers, panes};
 use crate::features::script;
 use crate::features::search::action::PaletteAction;
 use crate::features::search::{self as palette, ChosenAction};
@@ -96,7 +96,7 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Edit(edit) => typing::edit(model, edit),
         Action::Field(action) => update_field(model, action),
         Action::Tool(ToolAction::Close) => {
-            with_selection(model, |selection, cx| screen::close_tool(cx.screen, selection))
+            model.with_selection(|selection, cx| screen::close_tool(cx.screen, selection))
         }
         Action::Tool(action) => model.with_run(|run, role, cx| update_tool(run, role, cx, action)),
         Action::Events(action) => model.with_run(|run, role, cx| events::update(run, role, cx, action)),
@@ -141,20 +141,14 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         }
         Action::Show(dialog) => settings::open_dialog(model, dialog),
         Action::Escape => {
-            if article::takes_escape(&model.page()) {
+            if layers::passes_on_escape(&model.page()) {
                 article::pass_key(&mut model.surface.article, "Escape");
             }
-            with_selection(model, |selection, cx| screen::escape(cx.screen, selection, cx.effects));
+            let top = layers::list_open(&model.page()).next();
+            model.with_selection(|selection, cx| layers::escape(top, selection, cx));
         }
         Action::Page(action) => update_page(model, action),
     }
-}
-
-/// Runs a handler that works with and without a run.
-fn with_selection(model: &mut Model, handle: impl FnOnce(&mut Option<Selection>, &mut Context)) {
-    model.with_activity(|activity, cx| {
-        handle(activity.run_mut().map_or(&mut None, |run| &mut run.selection), cx)
-    });
 }
 
 fn update_queue(run: &mut Run, role: &mut Role, cx: &mut Context, action: QueueAction) {

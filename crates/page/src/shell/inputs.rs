@@ -6,7 +6,7 @@ use crate::features::history::scrubbing;
 use crate::features::inspector::selection::{changes_highlights, find_by_attribute, find_in_history, select};
 use crate::features::lecture::notes_window::PresenterMsg;
 use crate::features::runs::pending::Request;
-use crate::features::screen;
+use crate::features::screen::{self, layers};
 use crate::model::action::{Action, TimeAction};
 use crate::model::input::Input;
 use crate::model::keys;
@@ -123,7 +123,7 @@ fn update(model: &mut Model, input: Input) {
 
 fn press_key(model: &mut Model, press: &KeyPress, at: f64) {
     if press.key == "Escape" {
-        return act(model, screen::message_for_escape(&model.page(), press.on));
+        return act(model, layers::message_for_escape(&model.page(), press.on));
     }
     if let Some(action) = model.page().practice().and_then(|round| controls::translate_key(press, round)) {
         return act(model, action);

@@ -10,6 +10,7 @@ use crate::features::inside;
 use crate::features::inside::state::InsideAction;
 use crate::features::lecture::state::LectureAction;
 use crate::features::lessons::{self, LessonAction};
+use crate::features::screen::layers::{self, Layer};
 use crate::features::script;
 use crate::features::script::state::ScriptAction;
 use crate::features::stage::timers;
@@ -35,19 +36,14 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     {
         return None;
     }
-    if model.page().comparison_shown().is_some() {
-        model.with_run(|run, _, cx| turn_in_comparison(run, cx, direction));
-        return None;
-    }
+    let layer = layers::find_for_clicker(&model.page(), direction);
     let narrator = model.page().layout().narrator;
-    // A lesson or a story keeps the clicker, unless the class has something to guess.
-    let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.surface.passes_on_input();
-    if matches!(narrator, Some(Narrator::Puzzle | Narrator::Case)) {
-        exercises::turn(model, direction);
-    } else if model.activity().run().and_then(|run| inside::current(run)).is_some() && !is_told
-        || model.activity().run().is_some_and(|run| inside::has_more_to_guess(run, direction))
-    {
+    if layer == Some(Layer::Comparison) {
+        model.with_run(|run, _, cx| turn_in_comparison(run, cx, direction));
+    } else if layer == Some(Layer::Tool) {
         model.with_run(|run, _, cx| inside::update(run, cx, InsideAction::Step(direction)));
+    } else if matches!(narrator, Some(Narrator::Puzzle | Narrator::Case)) {
+        exercises::turn(model, direction);
     } else if let Some(key) =
         model.page().with_run().and_then(|page| article::find_unused_page_key(&page, direction))
     {

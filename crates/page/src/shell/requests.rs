@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::base::selection::Selection;
 use crate::features::lessons::attempt;
 use crate::features::lessons::state::LessonState;
 use crate::features::real_servers::orders;
@@ -41,6 +42,13 @@ impl Model {
 
     pub(super) fn with_context<T>(&mut self, handle: impl FnOnce(&mut Context) -> T) -> T {
         self.with_activity(|_, cx| handle(cx))
+    }
+
+    /// Lends the selection to a handler that also works without a run.
+    pub(super) fn with_selection(&mut self, handle: impl FnOnce(&mut Option<Selection>, &mut Context)) {
+        self.with_activity(|activity, cx| {
+            handle(activity.run_mut().map_or(&mut None, |run| &mut run.selection), cx)
+        });
     }
 
     /// Lends the run to a handler. Returns `None`, and does nothing, if the activity has no run.

@@ -26,6 +26,7 @@ use crate::features::real_servers::banner::Banner;
 use crate::features::real_servers::orders;
 use crate::features::runs::loading;
 use crate::features::runs::origins;
+use crate::features::screen::layers::{self, Layer};
 use crate::features::script;
 use crate::features::story::{self, Navigator};
 use crate::features::{chart, history, screen};
@@ -176,7 +177,7 @@ pub enum PageTurn {
 pub fn find_page_turn(page: &Page, msg: &Msg) -> Option<PageTurn> {
     match msg {
         Msg::Action(Action::GoToStop(Direction::Onward)) | Msg::Input(Input::Notes(PresenterMsg::Next)) => {
-            let is_covered = page.screen.is_blank || page.comparison_shown().is_some();
+            let is_covered = matches!(layers::list_open(page).next(), Some(Layer::Blank | Layer::Comparison));
             let is_reading = page.run().is_none_or(|run| run.inside.uncovered.is_none())
                 && !is_covered
                 && !page.run().is_some_and(story::is_under_way);

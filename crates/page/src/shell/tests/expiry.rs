@@ -7,7 +7,7 @@ use super::stage::{enter, replies};
 use super::*;
 use crate::facts::{self, Reply, TimeLeft};
 use crate::features::compare::state::CompareAction;
-use crate::features::screen::message_for_escape;
+use crate::features::screen::layers::message_for_escape;
 use crate::features::stage::faults;
 use crate::model::action::{Action, OpenAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;

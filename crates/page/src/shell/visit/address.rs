@@ -1,7 +1,7 @@
 //! Derives the address and the browser's history from the place, and follows the browser when it goes elsewhere.
 //!
 //! Each move adds an entry to the history, and a step within an activity replaces the entry's address. A *cover* adds an
-//! entry too, so that Back closes it: a dialog, or whatever takes the ring's room on a small screen. If the
+//! entry too, so that Back closes it: `features/screen/layers.rs` says which layers are covers. If the
 //! visitor closes a cover with its button, its entry stays, and Back then skips that entry. Removing it at once would
 //! take a call that finishes later, by which time the page may have added the next entry.
 //!
@@ -15,7 +15,7 @@ use crate::features::figure_2;
 use crate::features::lessons::course::VERIFY_FRAGMENT;
 use crate::features::lessons::homework;
 use crate::features::real_servers;
-use crate::features::screen;
+use crate::features::screen::layers::{self, Layer};
 use crate::features::share::assignment::append_locks;
 use crate::model::activity::{HistoryChange, HistoryEntry, Move, Role, Story};
 use crate::model::layout::LibraryTab;
@@ -71,20 +71,7 @@ pub(super) fn of_place(page: &Page) -> String {
 
 /// Returns the number of covers that are open.
 pub(crate) fn count_covers(page: &Page) -> usize {
-    let has_tool = page.surface.is_small && page.screen.tool().is_some() && !page.shows_puzzles();
-    let is_item = page.comparison_shown().is_some() && page.lecture.is_at_comparison();
-    // A lesson chooses its own picture.
-    let has_picture =
-        page.surface.is_small && page.screen.open.picture().is_some() && page.screen.lesson_view.is_none();
-    usize::from(page.screen.overlay().is_some() && !is_item)
-        + usize::from(has_tool)
-        + usize::from(has_picture)
-        + usize::from(has_menu_as_cover(page))
-}
-
-/// Returns whether the menu of a server, a link or a message is open on a small screen, where it is a sheet.
-fn has_menu_as_cover(page: &Page) -> bool {
-    page.surface.is_small && page.has_menu()
+    layers::list_covers(page).count()
 }
 
 /// Brings the browser's history up to date with the model.
@@ -201,27 +188,16 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
 
 /// Closes the covers that this entry doesn't stand for, because no further press of Back would close them.
 fn close_covers_beyond(model: &mut Model, entry: HistoryEntry) {
-    for _ in entry.covers()..count_covers(&model.page()) {
-        close_cover(model);
-    }
-}
-
-fn close_cover(model: &mut Model) {
-    let has_menu = has_menu_as_cover(&model.page());
-    let Model { visit, place, .. } = model;
-    let screen = &mut place.screen;
-    if screen.overlay().is_some() {
-        // The search and Share are filled when they open, so they can't simply be shown again.
-        let is_filled = |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
-        visit.here.closed_dialog = screen.dialog.take().filter(|dialog| !is_filled(dialog));
-    } else if let Some(run) = place.activity.run_mut().filter(|_| has_menu) {
-        screen::close_menu(screen, &mut run.selection);
-    } else if screen.tool().is_none() {
-        screen.open.set_picture(None);
-    } else if let Some(run) = place.activity.run_mut() {
-        screen::close_tool(screen, &mut run.selection);
-    } else {
-        screen.close_tool();
+    // Ending the presenter view brings back the tool that was open before, so the covers are counted again each time.
+    while count_covers(&model.page()) > entry.covers() {
+        let Some(cover) = layers::list_covers(&model.page()).next() else { return };
+        if matches!(cover, Layer::Dialog | Layer::Comparison) {
+            // The search and Share are filled when they open, so they can't simply be shown again.
+            let is_filled =
+                |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
+            model.visit.here.closed_dialog = model.place.screen.dialog.filter(|dialog| !is_filled(dialog));
+        }
+        model.with_selection(|selection, cx| cover.close(selection, cx));
     }
 }
 
