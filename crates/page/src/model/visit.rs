@@ -23,7 +23,7 @@ pub struct Visit {
     pub latest_id: PlaceId,
     /// The place that Undo has just left; `None` once the visitor has done anything else.
     pub undone: Option<PlaceId>,
-    /// The place at which the visitor last switched the presenter view on; `None` if they never have.
+    /// The place at which the visitor has switched the presenter view on; `None` if they have switched it off, or never on.
     pub presented_from: Option<PlaceId>,
     pub bar: AddressBar,
 }

@@ -60,7 +60,9 @@ pub(crate) fn toggle_presenting(model: &mut Model) {
         }
         run.guide.extends_demo = false;
     });
-    model.set_presenting(!model.surface.is_presenting);
+    let presents = !model.surface.is_presenting;
+    model.set_presenting(presents);
+    model.visit.presented_from = presents.then_some(model.visit.place());
     model.effects.push(Effect::Paint);
 }
 

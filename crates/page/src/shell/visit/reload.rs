@@ -148,6 +148,7 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
         visit.left.insert(0, Snapshot { bookmark: Rc::new(place), place: None });
     }
     visit.latest_id = visit.latest_id.max(here.id);
+    visit.presented_from = (here.is_presenting && entry.is_cover).then_some(here.id);
     visit.bar.entry = entry;
     visit.bar.is_unmarked = false;
     true

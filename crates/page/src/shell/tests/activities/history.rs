@@ -191,3 +191,23 @@ fn undo_and_redo_go_between_a_new_run_and_the_one_before() {
         assert_eq!(tab.model.run().timeline.frame().cluster.machines.len(), servers);
     }
 }
+
+#[test]
+fn back_ends_the_presenter_view_where_it_began() {
+    for reloads in [false, true] {
+        let mut tab = Tab::open("#script=run%20400ms");
+        tab.send(Action::Show(Dialog::Menu));
+        tab.send(PageAction::Present);
+        if reloads {
+            tab.reload();
+        }
+        let place = tab.place();
+        tab.click_link("#scenario=crash");
+        tab.go_back();
+        assert_eq!((tab.place(), tab.model.surface.is_presenting), (place, true));
+        tab.go_back();
+        assert_eq!((tab.place(), tab.model.surface.is_presenting, tab.has_left_site), (place, false, false));
+        tab.go_back();
+        assert!(tab.has_left_site);
+    }
+}

@@ -4,6 +4,7 @@
 
 mod branches;
 mod commands;
+mod layers;
 mod places;
 mod replies;
 mod storing;
@@ -20,7 +21,7 @@ pub use time::check_sentences;
 type Check = fn(&Change) -> Result<(), Violation>;
 
 /// The checks, each with the number of its invariant. docs/extending.md lists the invariants.
-pub const CHECKS: [(u8, Check); 23] = [
+pub const CHECKS: [(u8, Check); 24] = [
     (2, commands::check_offer),
     (3, commands::check_refusal),
     (3, time::check_forbidden_line),
@@ -44,6 +45,7 @@ pub const CHECKS: [(u8, Check); 23] = [
     (13, places::check_own_run),
     (13, storing::check_reload),
     (13, storing::check_link),
+    (15, layers::check_back),
 ];
 
 pub struct Violation {

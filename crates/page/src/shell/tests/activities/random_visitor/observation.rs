@@ -16,7 +16,7 @@ use crate::features::lessons::state::LoadState;
 use crate::features::{lessons, story};
 use crate::lesson::{Challenge, Means};
 use crate::model::activity::{Activity as PageActivity, Role};
-use crate::model::layout::SurfaceKind;
+use crate::model::layout::{Overlay, SurfaceKind};
 use crate::model::run::Run as PageRun;
 use crate::raft::Time;
 use crate::recording::link::locks::Locks;
@@ -339,6 +339,8 @@ pub struct Observation {
     pub statuses: Vec<Status>,
     /// Whether a dialog, a comparison or a blank screen covers the page.
     pub is_covered: bool,
+    /// Whether a dialog is open. A comparison is none.
+    pub has_dialog: bool,
     pub is_in_lecture: bool,
     /// Whether the visitor is grouping servers for a partition, which brings up the ring meanwhile.
     pub is_grouping: bool,
@@ -381,6 +383,7 @@ impl Observation {
             runs_lines_exactly: model.visitor.runs_lines_exactly,
             statuses: Status::list(model),
             is_covered: layout.overlay.is_some() || model.place.screen.is_blank,
+            has_dialog: layout.overlay.is_some_and(|overlay| overlay != Overlay::Comparison),
             is_in_lecture: model.place.lecture.is_on(),
             is_grouping: model.place.screen.parting,
             lacks_cases: model.page().practice().is_some()
