@@ -25,7 +25,17 @@ pub struct Visit {
     pub undone: Option<PlaceId>,
     /// The place at which the visitor has switched the presenter view on; `None` if they have switched it off, or never on.
     pub presented_from: Option<PlaceId>,
+    /// The work that may take the page when it finishes; `None` once the visitor has acted or moved since it began.
+    awaited: Option<LateWork>,
     pub bar: AddressBar,
+}
+
+/// Work that finishes some time after the visitor has asked for it, and whose result is another place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LateWork {
+    /// The search for a run that fails without a rule.
+    Search,
+    PickedFile,
 }
 
 /// An activity, with all that the page shows around it.
@@ -138,6 +148,19 @@ impl Visit {
     /// Returns the id that the next new place gets.
     pub(crate) fn next_place(&self) -> PlaceId {
         PlaceId(self.latest_id.0 + 1)
+    }
+
+    /// Lets this work take the page when it finishes, unless the visitor does anything else first.
+    pub(crate) fn wait_for(&mut self, work: LateWork) {
+        self.awaited = Some(work);
+    }
+
+    pub(crate) fn is_waiting_for(&self, work: LateWork) -> bool {
+        self.awaited == Some(work)
+    }
+
+    pub(crate) fn stop_waiting(&mut self) {
+        self.awaited = None;
     }
 
     pub(crate) fn forget_redo(&mut self) {

@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
+use crate::features::be_a_server::state::PracticeAction;
 use crate::features::chart::state::ChartAction;
 use crate::features::compare;
+use crate::features::demo::state::DemoAction;
 use crate::features::history;
 use crate::features::inside::state::InsideAction;
 use crate::features::lessons::state::LessonAction;
@@ -28,6 +30,10 @@ use crate::shell::update::finish;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn act(model: &mut Model, action: Action) {
     let action = interpret(&model.page(), action);
+    // Views send these by themselves when they appear.
+    if !matches!(action, Action::Practice(PracticeAction::LoadMissed) | Action::Demo(DemoAction::Opened)) {
+        model.visit.stop_waiting();
+    }
     // The class must see a picture before anything changes it.
     let ends_blank = matches!(
         action,

@@ -50,6 +50,17 @@ pub(super) fn receive(model: &mut Model, input: Input) -> bool {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(model: &mut Model, input: Input) {
+    if matches!(
+        input,
+        Input::Key { .. }
+            | Input::Article(_)
+            | Input::PointerDown { .. }
+            | Input::Dragging(true)
+            | Input::Grouping(true)
+            | Input::Arrive(..)
+    ) {
+        model.visit.stop_waiting();
+    }
     match input {
         Input::PointerDown { .. }
         | Input::PointerMove(_)

@@ -9,6 +9,7 @@ use crate::model::action::OpenAction;
 use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
+use crate::model::visit::LateWork;
 use crate::shell::actions::act;
 use crate::shell::course::{hand_in, loading, preview, progress_file};
 use crate::shell::dispatch::update_course;
@@ -16,6 +17,7 @@ use crate::shell::model::Model;
 use crate::shell::runs::storage_reports;
 use crate::shell::update::finish;
 use crate::shell::{self, exercises, search, sharing};
+use crate::words::language::phrase;
 
 /// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
 ///
@@ -32,6 +34,12 @@ pub(super) fn deliver(model: &mut Model, ticket: Ticket, reply: Reply) -> bool {
         }
         Reply::Live(LiveReport::More(text)) => {
             return model.services.live.as_mut().is_some_and(|live| live.receive(&text));
+        }
+        // A dropped file has the page's ticket, and is read at once.
+        Reply::File { name, text }
+            if ticket != Ticket::Page && !model.visit.is_waiting_for(LateWork::PickedFile) =>
+        {
+            offer_file(&mut model.place.screen.notice, name, text)
         }
         _ => update(model, reply),
     }
@@ -86,4 +94,14 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::Failed(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
     }
     finish(model, None);
+}
+
+/// Offers a file that has arrived after the visitor went on with something else.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn offer_file(notice: &mut Option<Notice>, name: String, text: Result<String, String>) {
+    *notice = Some(Notice::new(
+        name.clone(),
+        phrase!("finder.open").text(),
+        OpenAction::File { name, text }.into(),
+    ));
 }

@@ -14,6 +14,7 @@ use crate::features::runs::state::{RunsAction, show_name};
 use crate::model::activity::{Activity, Role};
 use crate::model::msg::Effect;
 use crate::model::run::{Run, first_setup};
+use crate::model::visit::LateWork;
 use crate::recording::Player;
 use crate::shell::model::Model;
 use crate::sim::statement::Setup;
@@ -51,7 +52,10 @@ pub fn change(model: &mut Model, change: RunsAction) {
         RunsAction::Name(name) => rename(model, name.trim()),
         RunsAction::Delete(name) => deleting::delete(model, name),
         RunsAction::UndoDeletion => model.request_storage(Request::RestoreRun),
-        RunsAction::Import => model.effects.push(Effect::Import),
+        RunsAction::Import => {
+            model.visit.wait_for(LateWork::PickedFile);
+            model.effects.push(Effect::Import);
+        }
         RunsAction::SaveAs => model.effects.push(Effect::SaveAs),
         RunsAction::Export => model.effects.push(Effect::Export),
         RunsAction::ExportTrace(form) => model.with_run(|run, _, cx| match export_trace(run, form) {

@@ -10,7 +10,7 @@ use crate::features::story::failure::write_story;
 use crate::features::story::notes;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
-use crate::model::reply::Ticket;
+use crate::model::visit::LateWork;
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
 use crate::shell::model::Model;
@@ -50,15 +50,14 @@ fn start_search(model: &mut Model, rule: Rule) {
     };
     model.effects.push(Effect::Search(order));
     model.place.screen.open_tool(Tool::Rules);
-    let is_in_task = model.page().lesson().is_some_and(|lesson| lesson.task().is_some());
-    let ticket = Ticket::Search(model.services.search.searches);
-    model.with_run(|run, _, _| run.guide.awaited_search = (!is_in_task).then_some(ticket));
+    if model.page().lesson().is_none_or(|lesson| lesson.task().is_none()) {
+        model.visit.wait_for(LateWork::Search);
+    }
 }
 
 /// Handles a report from the worker; `None` if the worker has failed.
 pub(crate) fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
-    let is_awaited = model.activity().run().and_then(|run| run.guide.awaited_search)
-        == Some(Ticket::Search(model.services.search.searches))
+    let is_awaited = model.visit.is_waiting_for(LateWork::Search)
         && model.page().policy().allows(&SearchAction::Take.into());
     let Some((_, status)) = &mut Rc::make_mut(&mut model.services.search).latest else { return };
     let SearchStatus::Tries { runs, best } = status else { return };

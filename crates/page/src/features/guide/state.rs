@@ -1,6 +1,5 @@
 //! The state of the guide for new visitors.
 
-use crate::model::reply::Ticket;
 use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::story::TriedActions;
@@ -21,8 +20,6 @@ pub struct Guide {
     /// Whether the visitor has just captioned the end of their run, or has gone there to work on it. Their next action
     /// then extends the demo, and is no "what if".
     pub extends_demo: bool,
-    /// The search whose result may replace this run; `None` if a result must wait in the tool *Rules*.
-    pub awaited_search: Option<Ticket>,
     /// The last stop of a run that goes on after its last caption, as it was found for `ending_edition` of the run.
     pub ending: Option<Position>,
     pub ending_revision: Option<u32>,

@@ -41,7 +41,7 @@ pub enum SearchStatus {
         runs: u64,
         events: usize,
     },
-    /// A run was found but not opened, because the current run is unsaved, or the visitor is in a task or has gone elsewhere.
+    /// A run was found but not opened, because the current run is unsaved, or the visitor is in a task or has acted since.
     Waits {
         runs: u64,
         best: BestRun,

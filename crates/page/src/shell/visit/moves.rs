@@ -182,6 +182,7 @@ fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Pl
     }
     // Today's challenge must not open by itself after the visitor has gone elsewhere.
     Rc::make_mut(&mut model.visitor.course).review_state.wants_daily = false;
+    model.visit.stop_waiting();
     model.last_key = None;
     model.surface.revision += 1;
     model.visit.here = info;

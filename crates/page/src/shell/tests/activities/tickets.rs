@@ -4,6 +4,7 @@ use super::tab::Tab;
 use crate::features::real_servers::state::{Connection, LiveReport};
 use crate::features::rules::state::SearchAction;
 use crate::features::runs::state::RunsAction;
+use crate::model::action::Action;
 use crate::model::msg::Msg;
 use crate::model::reply::{Reply, Ticket};
 use crate::raft::rules::Rule;
@@ -49,4 +50,18 @@ fn a_replaced_connection_reports_nothing() {
     tab.send(Msg::Reply(first, Reply::Live(LiveReport::Disconnected { is_busy: false })));
     assert!(tab.requests.is_empty());
     assert!(matches!(tab.model.services.live.unwrap().connection, Connection::Waiting(_)));
+}
+
+#[test]
+fn a_picked_file_waits_behind_a_button_once_the_visitor_has_acted() {
+    let mut tab = Tab::open("");
+    tab.send(RunsAction::Import);
+    let ticket = take_ticket(&mut tab);
+    tab.send(Action::Escape);
+    let place = tab.place();
+    tab.send(Msg::Reply(ticket, Reply::File { name: "three.raft".into(), text: Ok("cluster 3\n".into()) }));
+    assert_eq!(tab.place(), place);
+    let (_, open) = tab.model.place.screen.notice.clone().unwrap().offer.unwrap();
+    tab.send(open);
+    assert_eq!(tab.model.run().name, "three");
 }

@@ -107,6 +107,8 @@ pub struct Replies {
     tickets: BTreeMap<&'static str, Ticket>,
     /// The id of the place at which the file picker was opened last.
     pub picked_at: Option<u64>,
+    /// The nouns of the replies that were requested after the visitor last used a control or the field.
+    pub undisturbed: Vec<&'static str>,
 }
 
 impl Replies {
@@ -142,6 +144,7 @@ impl Replies {
                 Reply::Outdated(Box::new(self.write_failure(self.pending[position].clone())));
         }
         self.tickets.extend(replies.iter().map(|reply| (reply.noun(), ticket)));
+        self.undisturbed.push(replies[0].noun());
         self.pending.push(replies[0].clone());
     }
 

@@ -73,6 +73,11 @@ impl Session {
         self.replies.picked_at
     }
 
+    /// Returns whether the visitor has used a control or the field since this reply was requested.
+    pub fn has_acted_since(&self, reply: &Reply) -> bool {
+        !self.replies.undisturbed.contains(&reply.noun())
+    }
+
     /// Takes a step, and returns what it was meant to do. Returns `None`, and changes nothing, if the step is impossible now.
     pub fn take(&mut self, Step { verb, text }: &Step) -> Option<Intent> {
         self.tab.model.services.stopwatch = read_slow_stopwatch;
@@ -120,6 +125,9 @@ impl Session {
                 Aim::Browser.into()
             }
         };
+        if verb.is_offered() || verb.is_typed() || matches!(verb, Verb::Key | Verb::Type) {
+            self.replies.undisturbed.clear();
+        }
         self.send_requests_of_views();
         self.replies.take_requests(&mut self.tab);
         Some(intent)

@@ -10,6 +10,7 @@ fn is_awaited(change: &Change, reply: &Reply) -> bool {
     let before = change.before;
     match reply {
         Reply::Lesson(_) | Reply::Connection => before.activity == Activity::Loading,
+        Reply::Search | Reply::PickedFile if change.session_before.has_acted_since(reply) => false,
         Reply::Search => change.searched_at == Some(before.place),
         Reply::PickedFile => change.session_before.picked_at() == Some(before.place.id),
         Reply::Cases
