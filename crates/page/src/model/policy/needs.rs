@@ -77,7 +77,7 @@ pub(super) fn find_need(action: &Action, owner: Owner) -> Need {
         Action::GoToStop(_) if owner == Owner::Loading(Awaited::RealServers) => Need::ThisRun,
         // A puzzle has a table to edit, and a link of its own.
         Action::LogEditor(_) | Action::Share(_) => Need::Content,
-        Action::Lesson(action) => find_need_in_lesson(action),
+        Action::Lesson(action) => describe_lesson_action(action).0,
         Action::GoToStop(_)
         | Action::Tool(ToolAction::Close)
         | Action::Live(_)
@@ -98,6 +98,8 @@ pub(super) fn find_need(action: &Action, owner: Owner) -> Need {
 }
 
 /// Returns the locks that forbid an action, apart from those that forbid its statements.
+///
+/// No action has a default. A group is named as a whole only while the same locks apply to all its members.
 pub(super) fn list_locks(action: &Action, owner: Owner) -> &'static [Lock] {
     match action {
         Action::Open(_)
@@ -108,24 +110,103 @@ pub(super) fn list_locks(action: &Action, owner: Owner) -> &'static [Lock] {
         Action::Tool(ToolAction::EditLogs | ToolAction::Open(Tool::Editor)) | Action::LogEditor(_) => {
             LOCKS_OF_LOGS
         }
-        Action::Lesson(LessonAction::Hint) => &[Lock::Hints],
-        Action::Lesson(LessonAction::Solution)
-        | Action::Puzzle(PuzzleAction::Answer(_) | PuzzleAction::Watch(_)) => &[Lock::Solutions],
+        Action::Lesson(action) => describe_lesson_action(action).1,
+        Action::Puzzle(PuzzleAction::Answer(_) | PuzzleAction::Watch(_)) => &[Lock::Solutions],
         Action::Command(
             Command::Typed(_) | Command::InConsole(_) | Command::Scripted(_) | Command::Submit,
         )
         | Action::Edit(Edit::Draft(_))
         | Action::Field(FieldAction::Focus | FieldAction::AskName) => &[Lock::Console],
-        Action::WhatIf(action) if matches!(**action, WhatIfAction::Submit(_)) => &[Lock::Console],
-        _ => &[],
+        Action::WhatIf(action) => match **action {
+            WhatIfAction::Submit(_) => &[Lock::Console],
+            WhatIfAction::Press(..)
+            | WhatIfAction::ExpandMenu(_)
+            | WhatIfAction::CloseMenu
+            | WhatIfAction::Escape
+            | WhatIfAction::CrashOrStart
+            | WhatIfAction::Run(..) => &[],
+        },
+        Action::Command(
+            Command::Pressed(_)
+            | Command::Shortcut(_)
+            | Command::Remedy(_)
+            | Command::InRealTime(_)
+            | Command::Button(_)
+            | Command::AddServer
+            | Command::Offered(_)
+            | Command::RunRest,
+        )
+        | Action::Edit(
+            Edit::Type(_)
+            | Edit::Walk(_)
+            | Edit::Complete
+            | Edit::Take(_)
+            | Edit::Close
+            | Edit::Search
+            | Edit::Copy
+            | Edit::Clear,
+        )
+        | Action::Field(FieldAction::SwitchExactness)
+        | Action::Tool(
+            ToolAction::Open(_)
+            | ToolAction::OpenSection(_)
+            | ToolAction::Toggle(_)
+            | ToolAction::Explain
+            | ToolAction::Close
+            | ToolAction::Fold
+            | ToolAction::ReadKey(_)
+            | ToolAction::CompareReads,
+        )
+        | Action::Search(
+            SearchAction::Filter(_)
+            | SearchAction::Servers(_)
+            | SearchAction::Events(_)
+            | SearchAction::Runs(_)
+            | SearchAction::Cancel,
+        )
+        | Action::Puzzle(
+            PuzzleAction::Show | PuzzleAction::Type(_) | PuzzleAction::Pick(_) | PuzzleAction::Onward,
+        )
+        | Action::Queue(_)
+        | Action::Seek(_)
+        | Action::Time(_)
+        | Action::GoToStop(_)
+        | Action::Story(_)
+        | Action::Branch(_)
+        | Action::History(_)
+        | Action::Chart(_)
+        | Action::Select(_)
+        | Action::Ring(_)
+        | Action::Events(_)
+        | Action::Explain(_)
+        | Action::Inside(_)
+        | Action::Compare(_)
+        | Action::Demo(_)
+        | Action::Script(_)
+        | Action::Live(_)
+        | Action::Download(_)
+        | Action::Leave(_)
+        | Action::Runs(_)
+        | Action::Share(_)
+        | Action::Lecture(_)
+        | Action::Marks(_)
+        | Action::HandIn(_)
+        | Action::Practice(_)
+        | Action::Palette(_)
+        | Action::Show(_)
+        | Action::Escape
+        | Action::Page(_) => &[],
     }
 }
 
 /// Other logs make another run, and can do what faults do.
 pub(super) const LOCKS_OF_LOGS: &[Lock] = &[Lock::Settings, Lock::Faults];
 
-fn find_need_in_lesson(action: &LessonAction) -> Need {
+/// Returns what an action in a lesson needs, and the locks that forbid it.
+fn describe_lesson_action(action: &LessonAction) -> (Need, &'static [Lock]) {
     match action {
+        LessonAction::Hint => (Need::ThisRun, &[Lock::Hints]),
+        LessonAction::Solution => (Need::ThisRun, &[Lock::Solutions]),
         LessonAction::Step(_)
         | LessonAction::Skip
         | LessonAction::Answer(_)
@@ -133,15 +214,13 @@ fn find_need_in_lesson(action: &LessonAction) -> Need {
         | LessonAction::Pick(_)
         | LessonAction::Sweep(_)
         | LessonAction::AnswerPicked
-        | LessonAction::Hint
-        | LessonAction::Solution
         | LessonAction::Again
         | LessonAction::ResumeAttempt
         | LessonAction::TakeOver
         | LessonAction::ComeBack
         | LessonAction::Wait
         | LessonAction::CopyCode
-        | LessonAction::CopyResultLink => Need::ThisRun,
+        | LessonAction::CopyResultLink => (Need::ThisRun, &[]),
         LessonAction::Show
         | LessonAction::Open(_)
         | LessonAction::Next
@@ -152,7 +231,7 @@ fn find_need_in_lesson(action: &LessonAction) -> Need {
         | LessonAction::Retry
         | LessonAction::OpenReview
         | LessonAction::OpenDaily
-        | LessonAction::ShowResults(_) => Need::Nothing,
+        | LessonAction::ShowResults(_) => (Need::Nothing, &[]),
     }
 }
 
