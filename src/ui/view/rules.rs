@@ -53,7 +53,7 @@ pub fn Rules(props: &Props) -> Html {
     let policy = &use_policy();
     let shown: Vec<&RuleInfo> = rule_order::list_all()
         .map(Rule::info)
-        .filter(|info| matches_filter(info, &props.searching.filter))
+        .filter(|info| matches_filter(info, props.searching.filter()))
         .collect();
     let (taught, others): (Vec<_>, Vec<_>) =
         shown.iter().copied().partition(|info| TAUGHT_RULES.contains(&info.rule));
@@ -98,7 +98,7 @@ fn filter_field(props: &Props, shown: usize) -> Html {
     html! {
         <div class="filter">
             <input type="search" aria-label={phrase!("rules.filter").text()} placeholder={phrase!("rules.filter.examples").text()} autocomplete="off"
-                value={props.searching.filter.clone()} {oninput} />
+                value={props.searching.filter().to_string()} {oninput} />
             <span role="status">{ phrase!("rules.count", n = shown, all = RULES.len()).to_string() }</span>
         </div>
     }

@@ -34,12 +34,12 @@ pub fn PaletteList(props: &Props) -> Html {
         choose_language(&shown, &msg);
         msg
     });
-    let chosen = format!("palette-{}", palette.chosen);
+    let chosen = format!("palette-{}", palette.chosen());
     // Mark no option as active until the user acts. A screen reader would jump to it and treat typed letters
     // as its own commands.
-    let is_used = palette.chosen > 0 || !palette.query.is_empty();
-    let active = (is_used && !palette.shown.is_empty()).then(|| chosen.clone());
-    use_effect_with((chosen.clone(), palette.query.clone()), |(chosen, _)| scroll_into_view(chosen));
+    let is_used = palette.chosen() > 0 || !palette.query().is_empty();
+    let active = (is_used && !palette.shown().is_empty()).then(|| chosen.clone());
+    use_effect_with((chosen.clone(), palette.query().to_string()), |(chosen, _)| scroll_into_view(chosen));
     let oninput = send.reform(|event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         PaletteAction::Query(field.value()).into()
@@ -65,11 +65,11 @@ pub fn PaletteList(props: &Props) -> Html {
             <h2 id="dialog-title" class="out-of-sight">{ phrase!("palette.title").text() }</h2>
             <input type="text" role="combobox" aria-label={phrase!("palette.search").text()} aria-expanded="true" aria-controls="palette-list"
                 aria-autocomplete="list" aria-activedescendant={active} placeholder={phrase!("palette.examples").text()}
-                autocomplete="off" autocapitalize="off" spellcheck="false" value={palette.query.clone()} {oninput} {onkeydown} />
+                autocomplete="off" autocapitalize="off" spellcheck="false" value={palette.query().to_string()} {oninput} {onkeydown} />
             <ul role="listbox" id="palette-list" aria-label={phrase!("palette.actions").text()}>
-                { for palette.shown.iter().enumerate().map(|(index, item)| row(index, item, palette.chosen == index, send)) }
+                { for palette.shown().iter().enumerate().map(|(index, item)| row(index, item, palette.chosen() == index, send)) }
             </ul>
-            <p role="status" class={classes!((!palette.shown.is_empty()).then_some("out-of-sight"))}>{ status_text(palette) }</p>
+            <p role="status" class={classes!((!palette.shown().is_empty()).then_some("out-of-sight"))}>{ status_text(palette) }</p>
         </div>
     }
 }
@@ -77,7 +77,7 @@ pub fn PaletteList(props: &Props) -> Html {
 /// Reloads the page in another language, if `msg` picks a language from the palette.
 fn choose_language(palette: &Palette, msg: &Msg) {
     if let Msg::Action(Action::Palette(PaletteAction::Take(index))) = msg
-        && let Some(item) = palette.shown.get(index.unwrap_or(palette.chosen))
+        && let Some(item) = palette.shown().get(index.unwrap_or(palette.chosen()))
         && let Action::Page(PageAction::ChooseLanguage(code)) = &item.does
     {
         language::choose(code);
@@ -86,10 +86,10 @@ fn choose_language(palette: &Palette, msg: &Msg) {
 
 /// Describes the best match for screen readers, or says that there is none.
 fn status_text(palette: &Palette) -> String {
-    match &palette.shown[..] {
+    match palette.shown() {
         [] => phrase!("palette.empty").to_string(),
-        [first, ..] if !palette.query.is_empty() => {
-            phrase!("palette.first", name = first.name.clone(), n = palette.shown.len()).to_string()
+        [first, ..] if !palette.query().is_empty() => {
+            phrase!("palette.first", name = first.name.clone(), n = palette.shown().len()).to_string()
         }
         _ => String::new(),
     }

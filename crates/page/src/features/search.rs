@@ -26,14 +26,14 @@ use crate::model::screen::{Dialog, Screen};
 const MAX_RESULTS: usize = 60;
 
 impl Palette {
-    /// Creates a palette with the actions available in `model`.
-    pub fn of(page: &Page) -> Palette {
+    /// Creates a palette with the actions that the page offers now.
+    pub fn of(page: &Page, query: &str) -> Palette {
         let mut palette = Palette { all: items::all(page), ..Palette::default() };
-        palette.set_query(String::new());
+        palette.set_query(query.into());
         palette
     }
 
-    pub(crate) fn set_query(&mut self, query: String) {
+    fn set_query(&mut self, query: String) {
         let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
         if fitting.is_empty() && places::items(&query).is_empty() {
             fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));

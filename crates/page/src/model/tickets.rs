@@ -10,7 +10,7 @@ pub fn issue(page: &Page, effect: &Effect) -> Ticket {
         Effect::FetchRun(_) | Effect::Import | Effect::FindRelease { .. } | Effect::SavePicture(..) => {
             Ticket::Place(page.visit.place())
         }
-        Effect::Search(_) => Ticket::Search(page.services.search.searches),
+        Effect::Search(_) => Ticket::Search(page.services.search.number()),
         Effect::Connect { .. } => {
             Ticket::Connection(page.services.live.as_ref().map_or(0, |live| live.connections))
         }
@@ -23,7 +23,7 @@ pub fn is_held(page: &Page, ticket: Ticket) -> bool {
     match ticket {
         Ticket::Page => true,
         Ticket::Place(place) => place == page.visit.place(),
-        Ticket::Search(number) => number == page.services.search.searches,
+        Ticket::Search(number) => number == page.services.search.number(),
         Ticket::Connection(number) => {
             page.services.live.as_ref().is_some_and(|live| live.connections == number)
         }

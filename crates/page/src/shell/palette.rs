@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use crate::features::search::items;
 use crate::features::search::state::Palette;
 use crate::model::screen::Dialog;
 use crate::shell::course::{loading, opening};
@@ -14,14 +13,13 @@ pub fn open(model: &mut Model) {
     settings::open_dialog(model, Dialog::Palette);
     opening::request_index(model);
     loading::request_definitions(model, "glossary");
-    model.place.screen.palette = Rc::new(Palette::of(&model.page()));
+    model.place.screen.palette = Rc::new(Palette::of(&model.page(), ""));
 }
 
 /// Rebuilds the open palette's items, keeping its query.
 pub(crate) fn rebuild(model: &mut Model) {
     if model.place.screen.dialog == Some(Dialog::Palette) {
-        let mut palette = Palette { all: items::all(&model.page()), ..Palette::default() };
-        palette.set_query(model.place.screen.palette.query.clone());
+        let palette = Palette::of(&model.page(), model.place.screen.palette.query());
         model.place.screen.palette = Rc::new(palette);
     }
 }

@@ -12,14 +12,14 @@ use crate::words::language::{name_rule, phrase};
 /// Renders the search's limits and status.
 pub fn view(searching: &SearchState, send: &Callback<Msg>) -> Html {
     let is_running = searching.is_running();
-    let rule = searching.latest.as_ref().map(|(rule, _)| name_rule(*rule));
+    let rule = searching.latest().map(|(rule, _)| name_rule(*rule));
     html! {
-        <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label={phrase!("finder.title").text()}>
+        <section class={classes!("finder", searching.latest().is_some().then_some("begun"))} aria-label={phrase!("finder.title").text()}>
             <div class="choices">
                 <h3>{ phrase!("finder.limits").text() }</h3>
-                { limit_select(phrase!("finder.servers").text(), &CLUSTER_SIZES, searching.servers, is_running, send.reform(|n| SearchAction::Servers(n).into())) }
-                { limit_select(phrase!("rail.events").text(), &EVENT_LIMITS, searching.events, is_running, send.reform(|n| SearchAction::Events(n).into())) }
-                { limit_select(phrase!("finder.runs").text(), &RUN_LIMITS, searching.runs, is_running, send.reform(|n| SearchAction::Runs(n).into())) }
+                { limit_select(phrase!("finder.servers").text(), &CLUSTER_SIZES, searching.servers(), is_running, send.reform(|n| SearchAction::Servers(n).into())) }
+                { limit_select(phrase!("rail.events").text(), &EVENT_LIMITS, searching.max_events(), is_running, send.reform(|n| SearchAction::Events(n).into())) }
+                { limit_select(phrase!("finder.runs").text(), &RUN_LIMITS, searching.max_runs(), is_running, send.reform(|n| SearchAction::Runs(n).into())) }
             </div>
             <div class="standing">
                 <p role="status">
@@ -52,11 +52,11 @@ fn limit_select(
 }
 
 fn progress(searching: &SearchState) -> Html {
-    let tried = match searching.latest {
-        Some((_, SearchStatus::Tries { runs, .. })) => runs.min(searching.runs),
+    let tried = match searching.latest() {
+        Some((_, SearchStatus::Tries { runs, .. })) => (*runs).min(searching.max_runs()),
         _ => return html! { <div class="progress"></div> },
     };
-    html! { <progress class="progress" aria-label={phrase!("finder.progress").text()} max={searching.runs.to_string()} value={tried.to_string()}></progress> }
+    html! { <progress class="progress" aria-label={phrase!("finder.progress").text()} max={searching.max_runs().to_string()} value={tried.to_string()}></progress> }
 }
 
 fn buttons(searching: &SearchState, send: &Callback<Msg>) -> Vec<Html> {
@@ -65,7 +65,7 @@ fn buttons(searching: &SearchState, send: &Callback<Msg>) -> Vec<Html> {
         let press = send.reform(move |_: MouseEvent| step.clone().into());
         html! { <button key={label} {class} onclick={press}>{ label }</button> }
     };
-    let Some((rule, standing)) = &searching.latest else { return Vec::new() };
+    let Some((rule, standing)) = searching.latest() else { return Vec::new() };
     match standing {
         SearchStatus::Tries { best: None, .. } => {
             vec![button(phrase!("finder.cancel").text(), SearchAction::Cancel)]

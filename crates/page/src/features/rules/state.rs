@@ -1,6 +1,7 @@
-//! The state and messages of the search for a run that fails without a rule.
+//! The search for a run that fails without a rule: its limits, its progress and its result.
 
-use crate::features::rules::worker::BestRun;
+use crate::features::rules::worker::{BestRun, SearchRequest, WorkerReport};
+use crate::model::msg::Effect;
 use crate::raft::rules::Rule;
 use crate::words::language::{name_rule, phrase};
 
@@ -15,17 +16,17 @@ pub const RUN_LIMITS: [u64; 4] = [2_000, 20_000, 100_000, 400_000];
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SearchState {
     /// The text that filters the list of rules.
-    pub filter: String,
+    filter: String,
     /// The initial number of servers, or zero to try several sizes.
-    pub servers: u64,
+    servers: u64,
     /// Maximum number of events per run.
-    pub events: u64,
+    events: u64,
     /// Maximum number of runs to try.
-    pub runs: u64,
+    runs: u64,
     /// The rule and status of the latest search.
-    pub latest: Option<(Rule, SearchStatus)>,
+    latest: Option<(Rule, SearchStatus)>,
     /// Number of searches so far. It is also the seed, so each search tries different runs.
-    pub searches: u64,
+    searches: u64,
 }
 
 /// The status of a search. Every count of runs is the number tried.
@@ -53,7 +54,7 @@ pub enum SearchStatus {
     Failed,
 }
 
-/// A user action or a report from the worker.
+/// An action in the tool *Rules*.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SearchAction {
     /// Filters the list of rules.
@@ -78,6 +79,103 @@ impl Default for SearchState {
 }
 
 impl SearchState {
+    pub fn filter(&self) -> &str {
+        &self.filter
+    }
+
+    pub fn servers(&self) -> u64 {
+        self.servers
+    }
+
+    pub fn max_events(&self) -> u64 {
+        self.events
+    }
+
+    pub fn max_runs(&self) -> u64 {
+        self.runs
+    }
+
+    pub fn latest(&self) -> Option<&(Rule, SearchStatus)> {
+        self.latest.as_ref()
+    }
+
+    /// Returns the number of the latest search; 0 before the first.
+    pub(crate) fn number(&self) -> u64 {
+        self.searches
+    }
+
+    /// Applies an action, and returns what the worker has to do.
+    pub(crate) fn update(&mut self, action: SearchAction) -> Option<Effect> {
+        match action {
+            SearchAction::Filter(text) => self.filter = text,
+            SearchAction::Servers(servers) => self.servers = servers,
+            SearchAction::Events(events) => self.events = events,
+            SearchAction::Runs(runs) => self.runs = runs,
+            SearchAction::Begin(rule) => return Some(Effect::Search(self.begin(rule))),
+            SearchAction::Cancel => {
+                if let Some((rule, SearchStatus::Tries { runs, .. })) = self.latest {
+                    self.latest = Some((rule, SearchStatus::Cancelled(runs)));
+                }
+                return Some(Effect::EndSearch);
+            }
+            SearchAction::Take => return self.keep_best().then_some(Effect::EndSearch),
+        }
+        None
+    }
+
+    fn begin(&mut self, rule: Rule) -> SearchRequest {
+        self.searches += 1;
+        self.latest = Some((rule, SearchStatus::Tries { runs: 0, best: None }));
+        SearchRequest {
+            rule,
+            servers: u16::try_from(self.servers).ok().filter(|servers| *servers > 0),
+            actions: self.events as usize,
+            budget: self.runs,
+            seed: self.searches,
+        }
+    }
+
+    /// Ends a running search with its best run so far. Returns whether a run now waits to be opened.
+    fn keep_best(&mut self) -> bool {
+        if let Some((rule, SearchStatus::Tries { runs, best: Some(best) })) = &self.latest {
+            self.latest = Some((*rule, SearchStatus::Waits { runs: *runs, best: best.clone() }));
+        }
+        self.result().is_some()
+    }
+
+    /// Takes a report from the worker, or `None` if the worker has failed. Returns whether that has ended the search.
+    pub(crate) fn receive(&mut self, report: Option<WorkerReport>) -> bool {
+        let Some((_, status)) = &mut self.latest else { return false };
+        let SearchStatus::Tries { runs, best } = status else { return false };
+        match report {
+            Some(WorkerReport::Ready) => {}
+            Some(WorkerReport::Tried(tried)) => *runs = tried,
+            Some(WorkerReport::Found(found)) => *best = Some(found),
+            Some(WorkerReport::Over(runs)) => {
+                *status = best
+                    .take()
+                    .map_or(SearchStatus::Nothing(runs), |best| SearchStatus::Waits { runs, best });
+            }
+            None => *status = SearchStatus::Failed,
+        }
+        !self.is_running()
+    }
+
+    /// Returns the run that waits to be opened, with the rule that it lacks; `None` if no run waits.
+    pub(crate) fn result(&self) -> Option<(Rule, &BestRun)> {
+        if let Some((rule, SearchStatus::Waits { best, .. })) = &self.latest {
+            Some((*rule, best))
+        } else {
+            None
+        }
+    }
+
+    pub(crate) fn mark_opened(&mut self) {
+        if let Some((rule, SearchStatus::Waits { runs, best })) = &self.latest {
+            self.latest = Some((*rule, SearchStatus::Opened { runs: *runs, events: best.events }));
+        }
+    }
+
     /// Returns whether a search is running.
     pub fn is_running(&self) -> bool {
         matches!(self.latest, Some((_, SearchStatus::Tries { .. })))

@@ -5,13 +5,38 @@ use crate::model::action::Action;
 /// The palette's query and results.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Palette {
-    pub query: String,
+    pub(super) query: String,
     /// The matches, best first.
-    pub shown: Vec<Item>,
+    pub(super) shown: Vec<Item>,
     /// Index of the selected match.
-    pub chosen: usize,
+    pub(super) chosen: usize,
     /// All items, before filtering.
-    pub all: Vec<Item>,
+    pub(super) all: Vec<Item>,
+}
+
+impl Palette {
+    pub fn query(&self) -> &str {
+        &self.query
+    }
+
+    pub fn shown(&self) -> &[Item] {
+        &self.shown
+    }
+
+    pub fn chosen(&self) -> usize {
+        self.chosen
+    }
+
+    #[cfg(test)]
+    pub(crate) fn all(&self) -> &[Item] {
+        &self.all
+    }
+
+    /// Creates a palette that offers only this item.
+    #[cfg(test)]
+    pub(crate) fn of_item(item: Item) -> Palette {
+        Palette { shown: vec![item], ..Palette::default() }
+    }
 }
 
 /// An action in the palette.

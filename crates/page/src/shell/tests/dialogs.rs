@@ -269,7 +269,7 @@ impl Visitor {
             PaletteAction::Take(None),
             PaletteAction::Take(Some(self.below(9))),
         ];
-        let item = self.pick(&model.place.screen.palette.all).map(|item| item.does.clone().into());
+        let item = self.pick(model.place.screen.palette.all()).map(|item| item.does.clone().into());
         self.pick(own.map(Msg::from).into_iter().chain(item))
     }
 

@@ -221,7 +221,7 @@ fn the_palette_finds_the_history_under_its_other_names() {
         update(&mut model, Action::Show(Dialog::Palette));
         update(&mut model, PaletteAction::Query(word.into()));
         assert_eq!(
-            model.place.screen.palette.shown[0].does,
+            model.place.screen.palette.shown()[0].does,
             Action::Tool(ToolAction::Toggle(Pane::History)),
             "{word}"
         );

@@ -15,7 +15,7 @@ use crate::script::presets::PRESETS;
 fn open(model: &mut Model, typed: &str) -> Vec<String> {
     update(model, Action::Show(Dialog::Palette));
     update(model, PaletteAction::Query(typed.into()));
-    model.place.screen.palette.shown.iter().map(|item| item.name.clone()).collect()
+    model.place.screen.palette.shown().iter().map(|item| item.name.clone()).collect()
 }
 
 /// Types a query and runs the first result.
@@ -180,13 +180,13 @@ fn go_to_item_starts_a_query() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "go to a term");
     assert_eq!(
-        (model.place.screen.palette.query.as_str(), model.place.screen.dialog),
+        (model.place.screen.palette.query(), model.place.screen.dialog),
         ("term ", Some(Dialog::Palette))
     );
     update(&mut model, PaletteAction::Choose(Direction::Back));
     assert_eq!(
-        model.place.screen.palette.chosen,
-        model.place.screen.palette.shown.len() - 1,
+        model.place.screen.palette.chosen(),
+        model.place.screen.palette.shown().len() - 1,
         "before the first comes the last"
     );
     assert_eq!(open(&mut model, "no such gizmo at all"), [""; 0]);
@@ -217,7 +217,8 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     open(&mut model, "");
     update(&mut model, PaletteAction::Query("lesson".into()));
     lesson::serve_requested_files(&mut model);
-    let shown = |kind: &str| model.place.screen.palette.shown.iter().any(|item| item.name.starts_with(kind));
+    let shown =
+        |kind: &str| model.place.screen.palette.shown().iter().any(|item| item.name.starts_with(kind));
     assert!(shown("Lesson: "), "the list is asked for, and taken up when it comes");
     run_first_match(&mut model, "preset flaky");
     assert_eq!(model.run().timeline.frame().cluster.settings.link.loss.0, 100_000);

@@ -139,7 +139,6 @@ fn like_etcd_is_one_change_that_says_what_differs() {
 #[test]
 fn the_search_finds_an_operators_words() {
     let (model, _) = with_a_leader();
-    let mut palette = Palette::of(&model.page());
     for (query, name) in [
         ("etcd", "Like etcd"),
         ("flap", "Flap the link S1 – S2, under load"),
@@ -147,8 +146,8 @@ fn the_search_finds_an_operators_words() {
         ("rolling restart", "Rolling restart, under load"),
         ("fencing", "Scenario: The lock that expired"),
     ] {
-        palette.set_query(query.into());
-        let first: Vec<&str> = palette.shown.iter().take(2).map(|item| item.name.as_str()).collect();
+        let palette = Palette::of(&model.page(), query);
+        let first: Vec<&str> = palette.shown().iter().take(2).map(|item| item.name.as_str()).collect();
         assert!(first.contains(&name), "{query}: {first:?}");
     }
 }

@@ -152,7 +152,7 @@ fn result_does_not_replace_an_unsaved_run() {
     model.report_saving(Some("It does not fit."));
     status_after(&mut model, WorkerReport::Found(best));
     step(&mut model, SearchAction::Take);
-    assert!(matches!(model.services.search.latest, Some((_, SearchStatus::Waits { .. }))));
+    assert!(matches!(model.services.search.latest(), Some((_, SearchStatus::Waits { .. }))));
     model.report_saving(None);
     step(&mut model, SearchAction::Take);
     assert_eq!(model.run().name, "Without “a majority elects”");

@@ -52,7 +52,7 @@ fn open_situation(model: &mut Model, title: &str) {
 
 fn first_found(model: &mut Model, query: &str) -> String {
     update(model, PaletteAction::Query(query.into()));
-    model.place.screen.palette.shown.first().expect(query).name.clone()
+    model.place.screen.palette.shown().first().expect(query).name.clone()
 }
 
 #[test]

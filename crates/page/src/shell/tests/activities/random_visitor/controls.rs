@@ -163,7 +163,7 @@ fn add_buttons(offers: &mut Offers, model: &Model) {
         add_transcript_buttons(offers, model);
         add_task_buttons(offers, model);
     }
-    let has_result = matches!(model.services.search.latest, Some((_, SearchStatus::Waits { .. })));
+    let has_result = matches!(model.services.search.latest(), Some((_, SearchStatus::Waits { .. })));
     offers.add_if(has_result, "Open the found run", Action::Search(SearchAction::Take));
     offers.add_if(
         model.services.search.is_running(),

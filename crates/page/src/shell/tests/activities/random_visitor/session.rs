@@ -11,6 +11,7 @@ use super::step::{Aim, Intent, Step, Verb};
 use crate::features::commands::console::edit::Edit;
 use crate::features::search::action::PaletteAction;
 use crate::features::search::state::Item;
+use crate::features::search::state::Palette;
 use crate::features::share::state::ShareAction;
 use crate::model::action::{Action, Command};
 use crate::model::input::Input;
@@ -168,8 +169,8 @@ impl Session {
             if verb == Verb::Palette {
                 self.tab.send(Action::Show(Dialog::Palette));
                 // This stands for typing the item's name, which would be slow.
-                Rc::make_mut(&mut self.tab.model.place.screen.palette).shown =
-                    vec![Item::new("", label, "", msg)];
+                self.tab.model.place.screen.palette =
+                    Rc::new(Palette::of_item(Item::new("", label, "", msg)));
                 self.tab.send(PaletteAction::Take(Some(0)));
             } else {
                 self.tab.send(msg);
