@@ -30,7 +30,6 @@ use crate::ui::view::compare::what_if;
 use crate::ui::view::demo::{self, DemoLines};
 use crate::ui::view::guide::narration::draw_control;
 use crate::ui::view::header::place::Place;
-use crate::ui::view::tool;
 use crate::words;
 use crate::words::language::phrase;
 
@@ -118,7 +117,7 @@ pub(crate) fn over_comparison(page: &Page, send: &Callback<Msg>) -> Html {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn commands_heading(send: &Callback<Msg>) -> Html {
     let close = Control::new(phrase!("dialog.close").text(), Action::Tool(ToolAction::Close));
-    html! { <div class="tool-heading">{ place::way_back(&close, close.label, send) }<b>{ tool::name(Tool::Commands) }</b></div> }
+    html! { <div class="tool-heading">{ place::way_back(&close, close.label, send) }<b>{ Tool::Commands.name() }</b></div> }
 }
 
 #[derive(Properties, PartialEq)]

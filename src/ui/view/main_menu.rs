@@ -14,7 +14,7 @@ use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::{Dialog, Preferences, TextSize};
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, words_switch};
-use crate::ui::view::{about, preferences, tool};
+use crate::ui::view::{about, preferences};
 use crate::words::language::{Phrase, phrase};
 
 /// An entry that says what it is for.
@@ -32,9 +32,9 @@ impl Entry {
     }
 
     fn of_tool(tool: Tool) -> Entry {
-        let name = if tool == Tool::Settings { phrase!("network.title").text() } else { tool::name(tool) };
+        let name = if tool == Tool::Settings { phrase!("network.title").text() } else { tool.name() };
         let action = Action::Tool(ToolAction::Open(tool));
-        Entry { id: tool.id(), name, description: describe_tool(tool).text(), action }
+        Entry { id: tool.id(), name, description: tool.describe().text(), action }
     }
 
     fn view(self, icon: Option<OutlineIcon>, send: &Callback<Msg>) -> Html {
@@ -169,20 +169,4 @@ fn list_further_entries(can_edit_logs: bool, add_server: Action) -> Vec<Entry> {
         ),
     ]);
     entries
-}
-
-fn describe_tool(tool: Tool) -> Phrase {
-    match tool {
-        Tool::Commands => phrase!("main_menu.commands"),
-        Tool::Inside => phrase!("main_menu.inside"),
-        Tool::Why => phrase!("main_menu.why"),
-        Tool::Events => phrase!("main_menu.events"),
-        Tool::Settings => phrase!("main_menu.settings"),
-        Tool::Rules => phrase!("main_menu.rules"),
-        Tool::Figures => phrase!("main_menu.figures"),
-        Tool::Branches => phrase!("main_menu.branches"),
-        Tool::Editor => phrase!("main_menu.editor"),
-        Tool::Data => phrase!("main_menu.data"),
-        Tool::Legend => phrase!("main_menu.legend"),
-    }
 }

@@ -18,7 +18,7 @@ use crate::ui::state::model::screen::Dialog;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{icon_button, words_switch};
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
-use crate::ui::view::{demo, embed, overview, real_servers, tool};
+use crate::ui::view::{demo, embed, overview, real_servers};
 use crate::words::language::phrase;
 
 pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
@@ -91,7 +91,7 @@ fn Dock(Props { layout, has_run, offers_chart, send }: &Props) -> Html {
     let toggle = |class, icon, it: Tool| {
         let is_open = layout.tool == Some(it);
         let msg = if is_open { Action::Tool(ToolAction::Close) } else { Action::Tool(ToolAction::Open(it)) };
-        item(class, icon, tool::name(it), Some(is_open), msg)
+        item(class, icon, it.name(), Some(is_open), msg)
     };
     let has_run = *has_run;
     let shows_chart = layout.picture == Picture::Chart;

@@ -30,23 +30,6 @@ use crate::words::language::phrase;
 
 const OPEN_FOLD_ID: &str = "open-fold";
 
-pub(crate) fn name(tool: Tool) -> &'static str {
-    match tool {
-        Tool::Commands => phrase!("rail.commands"),
-        Tool::Inside => phrase!("tool.inside"),
-        Tool::Why => phrase!("stage.why"),
-        Tool::Events => phrase!("rail.events"),
-        Tool::Settings => phrase!("rail.settings"),
-        Tool::Rules => phrase!("rail.rules"),
-        Tool::Figures => phrase!("rail.figures"),
-        Tool::Branches => phrase!("dialog.branches"),
-        Tool::Editor => phrase!("editor.title"),
-        Tool::Data => phrase!("data.title"),
-        Tool::Legend => phrase!("dock.legend"),
-    }
-    .text()
-}
-
 /// Draws the tool. `explanations` are those that the line under the headline has given, oldest first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<Msg>) -> Html {
@@ -55,12 +38,12 @@ pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &C
     let offers_statements = matches!(tool, Tool::Settings | Tool::Rules)
         || tool == Tool::Commands && page.run.stage.help.is_some();
     html! {
-        <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
-            <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
+        <section class="tool" aria-label={tool.name()} data-tool={tool.id()}>
+            <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ tool.name() }</h2>
             <Head {tool} picture={page.layout().picture} can_edit_logs={page.policy().offers_setup()} send={send.clone()} />
             if tool == Tool::Commands && !page.visitor.locks.has(Lock::Console) { { commands::options(page, send) } }
             if offers_statements && page.policy().has_task_limits() { <p class="locked">{ phrase!("task.limits").text() }</p> }
-            <><div {key} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, page, explanations, send) }</div></>
+            <><div {key} class="tool-body" tabindex="0" role="group" aria-label={tool.name()}>{ content(tool, page, explanations, send) }</div></>
         </section>
     }
 }
@@ -70,9 +53,9 @@ pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &C
 pub(crate) fn of_puzzle(page: &Page, send: &Callback<Msg>) -> Html {
     let tool = Tool::Editor;
     html! {
-        <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
-            <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
-            <div class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ log_editor::view(page, send) }</div>
+        <section class="tool" aria-label={tool.name()} data-tool={tool.id()}>
+            <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ tool.name() }</h2>
+            <div class="tool-body" tabindex="0" role="group" aria-label={tool.name()}>{ log_editor::view(page, send) }</div>
         </section>
     }
 }
@@ -96,7 +79,7 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
         let nth = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         ToolAction::Open(Tool::ALL[nth.max(0) as usize]).into()
     });
-    let option = |it: Tool| html! { <option value={it.id()} disabled={it == Tool::Editor && !can_edit_logs}>{ name(it) }</option> };
+    let option = |it: Tool| html! { <option value={it.id()} disabled={it == Tool::Editor && !can_edit_logs}>{ it.name() }</option> };
     let other_picture = match picture {
         Picture::Ring => Some(phrase!("tool.show_logs")),
         Picture::Logs => Some(phrase!("tool.show_ring")),

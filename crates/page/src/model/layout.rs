@@ -1,5 +1,7 @@
 //! The one value that describes the page's layout, and the names of its tools and dialogs.
 
+use crate::words::language::{Phrase, phrase};
+
 /// What the frame shows. The page's regions and the classes that the stylesheets read both follow from this value.
 ///
 /// It never depends on the length of a text, so no text can move a control.
@@ -66,54 +68,55 @@ pub enum Narrator {
     Case,
 }
 
-/// A tool at the side of the picture. At most one is open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tool {
-    Commands,
-    Inside,
-    Why,
-    Events,
-    Settings,
-    Rules,
-    Figures,
-    Branches,
-    Editor,
-    Data,
-    Legend,
+/// Declares [`Tool`] from one row for each tool: its id, its name and its description.
+macro_rules! tools {
+    ($($tool:ident: $id:literal, $name:expr, $description:expr;)*) => {
+        /// A tool at the side of the picture. At most one is open.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Tool {
+            $($tool),*
+        }
+
+        impl Tool {
+            /// All tools, in the order in which they are offered.
+            pub const ALL: [Tool; [$($id),*].len()] = [$(Tool::$tool),*];
+
+            /// Returns the name in bookmarks, and the value of the attribute `data-tool`.
+            pub fn id(self) -> &'static str {
+                match self {
+                    $(Tool::$tool => $id),*
+                }
+            }
+
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Tool::$tool => $name),*
+                }
+                .text()
+            }
+
+            /// Returns what the menu says about the tool.
+            pub fn describe(self) -> Phrase {
+                match self {
+                    $(Tool::$tool => $description),*
+                }
+            }
+        }
+    };
 }
 
-impl Tool {
-    /// All tools, in the order in which they are offered.
-    pub const ALL: [Tool; 11] = [
-        Tool::Commands,
-        Tool::Inside,
-        Tool::Why,
-        Tool::Events,
-        Tool::Settings,
-        Tool::Rules,
-        Tool::Figures,
-        Tool::Branches,
-        Tool::Editor,
-        Tool::Data,
-        Tool::Legend,
-    ];
-
-    /// Returns the value of the attribute `data-tool`.
-    pub fn id(self) -> &'static str {
-        match self {
-            Tool::Commands => "commands",
-            Tool::Inside => "inside",
-            Tool::Why => "why",
-            Tool::Events => "events",
-            Tool::Settings => "settings",
-            Tool::Rules => "rules",
-            Tool::Figures => "figures",
-            Tool::Branches => "branches",
-            Tool::Editor => "editor",
-            Tool::Data => "data",
-            Tool::Legend => "legend",
-        }
-    }
+tools! {
+    Commands: "commands", phrase!("rail.commands"), phrase!("main_menu.commands");
+    Inside: "inside", phrase!("tool.inside"), phrase!("main_menu.inside");
+    Why: "why", phrase!("stage.why"), phrase!("main_menu.why");
+    Events: "events", phrase!("rail.events"), phrase!("main_menu.events");
+    Settings: "settings", phrase!("rail.settings"), phrase!("main_menu.settings");
+    Rules: "rules", phrase!("rail.rules"), phrase!("main_menu.rules");
+    Figures: "figures", phrase!("rail.figures"), phrase!("main_menu.figures");
+    Branches: "branches", phrase!("dialog.branches"), phrase!("main_menu.branches");
+    Editor: "editor", phrase!("editor.title"), phrase!("main_menu.editor");
+    Data: "data", phrase!("data.title"), phrase!("main_menu.data");
+    Legend: "legend", phrase!("dock.legend"), phrase!("main_menu.legend");
 }
 
 /// A part of a tool that is drawn only on request.
