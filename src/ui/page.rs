@@ -253,7 +253,7 @@ impl Component for App {
         browser::send_out(self.model.take_outgoing());
         self.run().into_iter().for_each(panic_backup::refresh);
         let would_lose_marks =
-            self.model.page().visitor.course.find_results().is_some_and(|it| it.is_too_large);
+            self.model.page().visitor.marking.find_results().is_some_and(|it| it.is_too_large);
         match (self.model.page().has_unsaved_work() || would_lose_marks, &self.unload_listener) {
             (true, None) => self.unload_listener = Some(browser::ask_before_leaving()),
             (false, Some(_)) => self.unload_listener = None,

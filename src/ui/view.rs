@@ -53,6 +53,7 @@ pub mod preferences;
 pub(crate) mod puzzles;
 pub mod reads;
 pub(crate) mod real_servers;
+pub mod result_codes;
 pub mod ring;
 pub mod rules;
 pub mod runs;

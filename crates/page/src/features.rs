@@ -21,6 +21,7 @@ pub mod pictures;
 pub mod puzzles;
 pub mod reads;
 pub mod real_servers;
+pub mod result_codes;
 pub mod rules;
 pub mod runs;
 pub mod screen;

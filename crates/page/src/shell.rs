@@ -4,15 +4,15 @@
 
 mod actions;
 pub mod article;
-pub mod course;
 mod dispatch;
+pub mod drafts;
 pub mod exercises;
 pub mod film;
 mod inputs;
 pub mod lecture;
+pub mod lessons;
 pub mod live;
 pub mod log_editor;
-pub mod missing_rule;
 pub mod model;
 pub mod next;
 pub mod outgoing;

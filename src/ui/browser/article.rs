@@ -7,7 +7,7 @@ use web_sys::{MessageEvent, Window};
 use yew::Callback;
 
 use crate::ui::browser::{on_window, window, zoom};
-use crate::ui::state::features::article::ArticleMsg;
+use crate::ui::state::features::article::state::ArticleMsg;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 

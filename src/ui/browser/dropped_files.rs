@@ -11,7 +11,7 @@ use yew::Callback;
 use crate::lesson::pasted::{MAX_FILE_BYTES, MAX_FILES, Obstacle, Rejection, Source, Unpacker};
 use crate::ui::browser::fetching::decode;
 use crate::ui::browser::{document, run_files};
-use crate::ui::state::features::lessons::state::MarksAction;
+use crate::ui::state::features::result_codes::state::MarksAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::Ticket;
 use crate::words::language::phrase;

@@ -11,11 +11,9 @@ pub(crate) mod folded_logs;
 mod homework;
 pub(crate) mod links;
 pub(crate) mod list;
-mod marks;
 pub(crate) mod options;
 pub(crate) mod practice;
 pub(crate) mod readings;
-pub(crate) mod results;
 pub mod review;
 mod slide;
 mod students;
@@ -285,9 +283,10 @@ fn button(
     send: &Callback<Msg>,
     class: &'static str,
     word: impl Into<AttrValue>,
-    learn: LessonAction,
+    action: impl Into<Action>,
 ) -> Html {
-    html! { <ActionButton class={classes!("btn", class)} msg={Action::Lesson(learn)} send={send.clone()}>{ word.into() }</ActionButton> }
+    let msg: Action = action.into();
+    html! { <ActionButton class={classes!("btn", class)} {msg} send={send.clone()}>{ word.into() }</ActionButton> }
 }
 
 /// Runs a statement on the learner's behalf.

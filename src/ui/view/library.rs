@@ -10,8 +10,8 @@ use crate::ui::state::model::layout::{LibraryTab, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::view::button::{button, tabs};
-use crate::ui::view::lessons::{self, list, practice, results};
-use crate::ui::view::{backup, figure_2, runs, scenarios};
+use crate::ui::view::lessons::{self, list, practice};
+use crate::ui::view::{backup, figure_2, result_codes, runs, scenarios};
 use crate::words::language::phrase;
 
 pub(super) fn view(library_tab: LibraryTab, page: &Page, send: &Callback<Msg>) -> Html {
@@ -26,7 +26,7 @@ pub(super) fn view(library_tab: LibraryTab, page: &Page, send: &Callback<Msg>) -
     let shelves = shelves
         .map(|(it, label)| (label.text(), it == library_tab, Action::Page(PageAction::OpenLibrary(it))));
     let course = &page.visitor.course;
-    let content = match (library_tab, &course.results) {
+    let content = match (library_tab, page.visitor.marking.results()) {
         (LibraryTab::Scenarios, _) => scenarios::all(send),
         (LibraryTab::Lessons, _) => list::view(list::lessons, page, send),
         (LibraryTab::Challenges, _) => list::view(list::challenges, page, send),
@@ -43,7 +43,7 @@ pub(super) fn view(library_tab: LibraryTab, page: &Page, send: &Callback<Msg>) -
                 <div class="runs">{ backup::view(&page.screen.backup_status, send) }</div>
             </>
         },
-        (LibraryTab::Teaching, Some(results)) => results::view(course, results, send),
+        (LibraryTab::Teaching, Some(results)) => result_codes::view(&page.visitor.marking, results, send),
         (LibraryTab::Teaching, None) => html! {
             <>
                 { list::view(list::teaching, page, send) }

@@ -102,7 +102,7 @@ fn saved_run_row(
 ) -> Html {
     let open = Action::Open(OpenAction::Saved(name.clone()));
     let is_open = page.run_name() == Some(name);
-    let is_listed = page.visitor.lecture.items.iter().any(|item| item.run_name() == Some(name));
+    let is_listed = page.visitor.lecture.has_run(name);
     let label = if is_open { phrase!("runs.open_now").text() } else { phrase!("runs.open").text() };
     let content = html! {
         <>

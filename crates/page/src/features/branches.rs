@@ -92,7 +92,7 @@ fn list_leaving(run: &Run, before: &UndoStep) -> Vec<ServerId> {
 
 /// Returns the id for a new branch. A deleted branch's id stays taken while an item of the lecture names it.
 fn find_free_id(page: &RunPage) -> u32 {
-    let items = page.visitor.lecture.items.iter().filter(|item| item.run_name() == Some(&page.run.name));
+    let items = page.visitor.lecture.items().iter().filter(|item| item.run_name() == Some(&page.run.name));
     let mut taken: Vec<u32> = page.run.branches.all.iter().map(|branch| branch.id).collect();
     let mut id = taken.iter().copied().max().unwrap_or(0);
     for item in items {

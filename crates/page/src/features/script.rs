@@ -53,8 +53,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAct
             // This cannot fail, because the whole file was parsed when it was opened.
             let Ok(case) = read_case(&cases.text, place) else { return };
             // The lecture's item keeps the case with which it was added.
-            let is_in_lecture =
-                cx.visitor.lecture.items.iter().any(|item| item.run_name() == Some(&run.name));
+            let is_in_lecture = cx.visitor.lecture.has_run(&run.name);
             if !is_in_lecture || autosave::branch_off(run, cx, &(place + 1).to_string()) {
                 let _ = branches::replace_run(run, role, cx, |run, role, cx| open_case(run, role, cx, case));
             }

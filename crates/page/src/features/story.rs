@@ -7,7 +7,9 @@
 //! and after the last of them *Next* returns to the stop at which the visitor acted. While presenting, one press says so first.
 
 pub mod failure;
+pub mod missing_rule;
 pub mod notes;
+pub mod opening;
 pub mod situations;
 pub mod waiting_press;
 
@@ -65,8 +67,7 @@ pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction
         // A cluster that never settles must not keep the clicker for ever.
         Direction::Onward => {
             cx.lecture
-                .cursor
-                .as_ref()
+                .cursor()
                 .and_then(|cursor| cursor.recorded_until)
                 .is_some_and(|end| run.timeline.now() >= end)
                 && stops::last(run.timeline.player()).is_none()

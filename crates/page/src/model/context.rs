@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
+use crate::features::lecture::item::{Item, LectureEdit};
 use crate::features::lecture::state::Lecture;
 use crate::features::lessons::course::{Achievement, AttemptKey};
 use crate::features::runs::pending;
@@ -43,6 +44,12 @@ pub enum Request {
     Act(Action),
     /// Goes to the neighbouring item of the lecture.
     PassOn(Direction),
+    /// Makes the same change to the lecture that the storage has.
+    EditLecture(LectureEdit),
+    /// Lets an item come back at this position of the lecture if its deleted run does.
+    KeepWithDeletedRun(usize, Item),
+    /// Chooses the paper's words, or with `false` everyday ones.
+    ChooseWords(bool),
     /// Saves the run if it is worth saving.
     Save,
     /// Saves a run that another has just replaced.

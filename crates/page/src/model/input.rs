@@ -1,6 +1,6 @@
 //! What the browser reports without being asked: the pointer, keys, the window, and other windows.
 
-use crate::features::article::ArticleMsg;
+use crate::features::article::state::ArticleMsg;
 use crate::features::lecture::notes_window::PresenterMsg;
 use crate::model::activity::HistoryEntry;
 use crate::model::press::KeyPress;

@@ -11,6 +11,7 @@ use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::edit::Edit;
 use crate::features::events::state::EventListAction;
 use crate::features::lessons::state::LessonAction;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::share::state::ShareAction;
 use crate::features::why::state::ExplainAction;
@@ -129,7 +130,7 @@ pub const ACTIONS: &[NamedAction] = &[
     action(Time, phrase!("message.before_violation"), &[], Action::Seek(SeekAction::BeforeViolation)),
     action(Lessons, phrase!("message.lessons_challenges"), &[], Action::Lesson(LessonAction::Show)),
     action(Lessons, phrase!("message.lecturer_notes"), &[], Action::Page(PageAction::OpenNotes)),
-    action(Lessons, phrase!("message.verify_codes"), &[], Action::Lesson(LessonAction::ShowResults(None))),
+    action(Lessons, phrase!("message.verify_codes"), &[], Action::Marks(MarksAction::Show(None))),
     action(Lessons, phrase!("message.todays_challenge"), &[], Action::Lesson(LessonAction::OpenDaily)),
     action(Lessons, phrase!("message.next_step"), &["n"], Action::Lesson(LessonAction::Next)),
     action(Lessons, phrase!("message.previous_step"), &["b"], Action::Lesson(LessonAction::Back)),

@@ -1,6 +1,6 @@
 //! Where the page is shown. That stays the same from one activity to the next.
 
-use crate::features::article::Article;
+use crate::features::article::state::Article;
 
 /// To find out what to do on a surface, ask one of its [behaviours](super::behaviour), and not its fields.
 #[derive(Clone, Default)]

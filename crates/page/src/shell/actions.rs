@@ -10,6 +10,7 @@ use crate::features::demo::state::DemoAction;
 use crate::features::history;
 use crate::features::inside::state::InsideAction;
 use crate::features::lessons::state::LessonAction;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::runs::storage::backup;
 use crate::features::share::assignment;
@@ -125,6 +126,7 @@ impl TimeUse {
             | Action::Branch(_)
             | Action::Events(_)
             | Action::Lesson(_)
+            | Action::Marks(MarksAction::Show(_))
             | Action::Explain(_) => TimeUse::MayMove,
             _ => TimeUse::None,
         }

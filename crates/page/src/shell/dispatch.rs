@@ -3,6 +3,9 @@
 use std::rc::Rc;
 
 use crate::base::selection::Selection;
+use crate::features::article;
+use crate::features::be_a_server;
+use crate::features::be_a_server::state::{PracticeAction, Source};
 use crate::features::branches;
 use crate::features::chart;
 use crate::features::commands;
@@ -17,9 +20,14 @@ use crate::features::history::scrubbing;
 use crate::features::inside;
 use crate::features::inspector::selection::{select, select_next, select_nth};
 use crate::features::lessons;
-use crate::features::lessons::state::LessonAction;
+use crate::features::lessons::course::{loading, review, students};
+use crate::features::lessons::state::{HandInAction, LoadState};
 use crate::features::log_editor;
+use crate::features::puzzles;
+use crate::features::puzzles::state::PuzzleAction;
 use crate::features::reads;
+use crate::features::result_codes;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::NewPace;
 use crate::features::screen::{self, layers, panes};
 use crate::features::script;
@@ -45,14 +53,13 @@ use crate::model::run::{Run, first_setup};
 use crate::model::screen::Dialog;
 use crate::raft::ServerId;
 use crate::shell::actions::act;
-use crate::shell::course::{self, preview, results, update};
+use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::shell::runs::opening;
-use crate::shell::{
-    self, article, exercises, missing_rule, next, saving, scenarios, search, settings, sharing, typing,
-};
+use crate::shell::{self, exercises, next, saving, scenarios, search, settings, sharing, typing};
 use crate::timeline::job::SkipTarget;
 use crate::why::Subject;
+use crate::words::language::{name_rule, phrase};
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn dispatch(model: &mut Model, action: Action) {
@@ -127,12 +134,36 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Share(action) => sharing::update(model, action),
         Action::Search(action) => search::update(model, action),
         Action::Lecture(action) => shell::lecture::update(model, *action),
-        Action::HandIn(action) => course::hand_in::update(model, action),
-        Action::Marks(action) => results::update(model, action),
-        Action::Lesson(LessonAction::Leave) => course::opening::return_to_list(model),
-        Action::Lesson(action) => update_course(model, |model| update::update(model, action)),
-        Action::Puzzle(action) => exercises::update_puzzle(model, action),
-        Action::Practice(action) => exercises::update_practice(model, action),
+        Action::HandIn(action) => {
+            if action == HandInAction::Save {
+                // A solution that is still playing belongs in the file.
+                model.with_run(lessons::attempt::keep_open);
+            }
+            let homework = model.page().lesson().map(|lesson| lesson.homework.clone());
+            model.with_course(|course, cx| students::update(course, cx, homework.as_ref(), action));
+        }
+        Action::Marks(action) => shell::lessons::update_marks(model, action),
+        Action::Lesson(action) => update_course(model, |model| shell::lessons::update(model, action)),
+        Action::Puzzle(PuzzleAction::Show) => exercises::open_table(model, puzzles::read_address("")),
+        Action::Puzzle(action) => model.with_puzzle(|open, cx| puzzles::update(open, cx, action)),
+        Action::Practice(PracticeAction::Start(skill)) => {
+            _ = model.open(be_a_server::start(
+                Source::Own(skill),
+                model.visit.next_place(),
+                &model.visitor.course,
+            ))
+        }
+        Action::Practice(PracticeAction::StartRule(id)) => exercises::open_round(model, Source::of_round(id)),
+        Action::Practice(PracticeAction::Retry) => {
+            loading::set_bank(&mut model.visitor.course, LoadState::Not)
+        }
+        Action::Practice(PracticeAction::LoadMissed) => model.with_course(review::load_missed),
+        Action::Practice(PracticeAction::AskAgain(lesson, step)) => {
+            model.with_course(|course, cx| review::open_missed(course, cx, &lesson, &step))
+        }
+        Action::Practice(action) => {
+            model.with_round(|round, cx| be_a_server::controls::update(round, cx, action))
+        }
         Action::Palette(action) => update_palette(model, action),
         Action::Show(Dialog::Palette) => shell::palette::open(model),
         Action::Show(Dialog::Picture) => {
@@ -244,8 +275,23 @@ fn open(model: &mut Model, action: OpenAction) {
         OpenAction::OpeningScreen => shell::runs::start_over(model, None, NewPace::Usual),
         OpenAction::Begin { name, script, play } => opening::start_from_script(model, name, &script, play),
         OpenAction::Scenario(id) => _ = scenarios::open(model, id),
-        OpenAction::Ending(id) => scenarios::open_ending(model, id),
-        OpenAction::RunWithout(rule, script) => missing_rule::open(model, rule, script),
+        OpenAction::Ending(id) => {
+            if scenarios::open(model, id) {
+                model.with_run(|run, _, _| {
+                    story::notes::go_to_number(run, story::opening::SHARED_FIGURE_8_NOTES)
+                });
+            }
+        }
+        OpenAction::RunWithout(rule, script) => {
+            let name = model
+                .visitor
+                .saved_runs
+                .unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
+            opening::on_text_loaded(model, &name, Ok(story::missing_rule::add_captions(rule, script)));
+            if model.activity().run().is_some_and(|run| run.save_error.is_none()) {
+                model.with_run(story::notes::open_at_first);
+            }
+        }
         OpenAction::RepairByEntry => model.with_run(repair::replay_by_entry),
         OpenAction::Saved(name) => {
             if saving::may_leave(model) {
@@ -255,7 +301,10 @@ fn open(model: &mut Model, action: OpenAction) {
         }
         OpenAction::Text { name, text } => opening::on_text_loaded(model, &name, text),
         OpenAction::File { name, text: Ok(text) } if is_saved_hand_in(&text) => {
-            results::add_text(model, &name, &text);
+            shell::lessons::update_marks(
+                model,
+                MarksAction::AddFiles(vec![result_codes::read_file(&name, &text)]),
+            );
         }
         OpenAction::File { name, text } => {
             model.services.pending.opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
@@ -266,12 +315,12 @@ fn open(model: &mut Model, action: OpenAction) {
 
 fn leave(model: &mut Model, action: LeaveAction) {
     match action {
-        LeaveAction::Scenario => scenarios::leave(model),
+        LeaveAction::Scenario => model.with_run(story::opening::leave),
         LeaveAction::Course if model.page().shows_puzzles() => _ = model.go(Move::Leave),
-        LeaveAction::Course => course::opening::leave(model),
+        LeaveAction::Course => shell::lessons::leave(model),
         LeaveAction::Drafts => update_course(model, |model| {
-            preview::close(model);
-            course::opening::show_list(model);
+            drafts::close(model);
+            model.with_course(loading::show_list);
         }),
     }
 }

@@ -5,6 +5,8 @@ use crate::features::be_a_server::controls;
 use crate::features::history::scrubbing;
 use crate::features::inspector::selection::{changes_highlights, find_by_attribute, find_in_history, select};
 use crate::features::lecture::notes_window::PresenterMsg;
+use crate::features::lessons::course::{review, students};
+use crate::features::result_codes;
 use crate::features::runs::pending::Request;
 use crate::features::screen::{self, layers};
 use crate::model::action::{Action, TimeAction};
@@ -13,8 +15,8 @@ use crate::model::keys;
 use crate::model::policy::{Delivery, Owner};
 use crate::model::press::KeyPress;
 use crate::shell::actions::{act, note_visitor, stop_job};
-use crate::shell::course::{hand_in, preview, results, review};
 use crate::shell::dispatch::update_course;
+use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::shell::update::{changes_panels, finish};
 use crate::shell::visit::address;
@@ -122,10 +124,12 @@ fn update(model: &mut Model, input: Input) {
             address::arrive(model, &fragment, entry);
             note_visitor(model);
         }
-        Input::FolderRead(report) => update_course(model, |model| preview::on_folder_read(model, &report)),
-        Input::Today(day) => update_course(model, |model| review::begin_day(model, day)),
-        Input::HomeworkShown(random) => hand_in::load_student(model, random),
-        Input::JudgeNext => results::judge_next(&mut model.visitor.course),
+        Input::FolderRead(report) => update_course(model, |model| drafts::on_folder_read(model, &report)),
+        Input::Today(day) => {
+            update_course(model, |model| model.with_course(|course, cx| review::begin_day(course, cx, day)))
+        }
+        Input::HomeworkShown(random) => model.effects.push(students::load(&model.visitor.course, random)),
+        Input::JudgeNext => result_codes::judge_next(&mut model.visitor.marking),
         // `receive` handles these.
         Input::PointAt(_) | Input::Hover { .. } | Input::SmallScreen(_) | Input::StorageChanged => {}
     }

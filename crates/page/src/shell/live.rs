@@ -8,7 +8,7 @@ use crate::features::real_servers::{highlight, orders, tracking};
 use crate::model::activity::{Activity, Move, Role};
 use crate::model::notice::Notice;
 use crate::model::run::Run;
-use crate::shell::course::preview;
+use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
@@ -22,7 +22,7 @@ pub fn open(model: &mut Model) {
     if model.surface.is_embedded {
         return warn(model, phrase!("live.embedded_page").text().into());
     }
-    preview::close(model);
+    drafts::close(model);
     let is_open = matches!(model.activity(), Activity::Connecting | Activity::Run(_, Role::Live));
     if !is_open && !model.open(Activity::Connecting) {
         return;

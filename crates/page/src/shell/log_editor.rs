@@ -5,12 +5,13 @@ use std::rc::Rc;
 use crate::features::log_editor::starting_logs::{self, announce, begin};
 use crate::features::log_editor::state::{LogEditor, LogEditorAction};
 use crate::features::log_editor::{current, print, retype};
+use crate::features::puzzles;
 use crate::features::puzzles::state::PuzzleAction;
 use crate::model::activity::{Activity, Role};
 use crate::model::notice::Notice;
 use crate::puzzle::Table;
 use crate::shell::model::Model;
-use crate::shell::{exercises, saving};
+use crate::shell::saving;
 use crate::sim::statement::Setup;
 use crate::words::language::phrase;
 
@@ -22,7 +23,10 @@ pub fn update(model: &mut Model, msg: LogEditorAction) {
     }
     edit(Rc::make_mut(&mut editor), msg);
     match model.page().shows_puzzles() {
-        true => exercises::update_puzzle(model, PuzzleAction::Type(editor.text.clone())),
+        true => {
+            let action = PuzzleAction::Type(editor.text.clone());
+            model.with_puzzle(|open, cx| puzzles::update(open, cx, action));
+        }
         false => model.with_run(|run, _, _| run.stage.log_editor = Some(editor)),
     }
 }

@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
+use crate::features::article;
 use crate::features::compare;
 use crate::features::guide::stops;
 use crate::features::guide::stops::state::Stops;
 use crate::features::inside;
 use crate::features::inside::state::InsideAction;
+use crate::features::lecture::playing;
 use crate::features::lecture::state::LectureAction;
 use crate::features::lessons::{self, LessonAction};
 use crate::features::screen::layers::{self, Layer};
@@ -21,9 +23,8 @@ use crate::model::context::Context;
 use crate::model::layout::Narrator;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
-use crate::shell::lecture::playing;
+use crate::shell::exercises;
 use crate::shell::model::Model;
-use crate::shell::{article, exercises};
 
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
 /// guide shows in place of *Next*, for the caller to apply.
@@ -43,7 +44,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     } else if layer == Some(Layer::Tool) {
         model.with_run(|run, _, cx| inside::update(run, cx, InsideAction::Step(direction)));
     } else if matches!(narrator, Some(Narrator::Puzzle | Narrator::Case)) {
-        exercises::turn(model, direction);
+        model.with_activity(|activity, cx| exercises::turn(activity, cx, direction));
     } else if let Some(key) =
         model.page().with_run().and_then(|page| article::find_unused_page_key(&page, direction))
     {
@@ -59,7 +60,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
         if msg != LectureAction::Finish.into() {
             return Some(msg);
         }
-        playing::offer_to_finish(model);
+        model.place.screen.notice = Some(playing::announce_end());
     } else if narrator == Some(Narrator::Lesson) {
         return Some(match direction {
             Direction::Onward => LessonAction::Next.into(),

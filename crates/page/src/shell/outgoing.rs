@@ -27,7 +27,7 @@ impl Model {
     pub fn take_outgoing(&mut self) -> Outgoing {
         let mut outgoing = Outgoing {
             history_changes: self.visit.take_history_changes(),
-            article_events: take(&mut self.surface.article.outbox),
+            article_events: self.surface.article.take_messages(),
             ..Outgoing::default()
         };
         if let Some(run) = self.place.activity.run_mut() {

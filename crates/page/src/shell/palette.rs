@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
+use crate::features::lessons::course::loading;
 use crate::features::search::state::Palette;
 use crate::model::screen::Dialog;
-use crate::shell::course::{loading, opening};
 use crate::shell::model::Model;
 use crate::shell::settings;
 
 /// Opens the palette with the actions that are available now.
 pub fn open(model: &mut Model) {
     settings::open_dialog(model, Dialog::Palette);
-    opening::request_index(model);
-    loading::request_definitions(model, "glossary");
+    model.with_course(loading::request_index);
+    model.with_course(|course, cx| loading::request_definitions(course, cx, "glossary"));
     model.place.screen.palette = Rc::new(Palette::of(&model.page(), ""));
 }
 

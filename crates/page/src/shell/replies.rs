@@ -1,6 +1,8 @@
 //! Applies a reply if its ticket is still valid. A reply never ends a job, but it can lead to an action that does.
 
+use crate::features::be_a_server;
 use crate::features::commands::statements;
+use crate::features::lessons::course::{loading, progress_file, students};
 use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
 use crate::features::runs::origins;
@@ -11,12 +13,12 @@ use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
 use crate::model::visit::LateWork;
 use crate::shell::actions::act;
-use crate::shell::course::{hand_in, loading, preview, progress_file};
 use crate::shell::dispatch::update_course;
+use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::shell::runs::storage_reports;
 use crate::shell::update::finish;
-use crate::shell::{self, exercises, search, sharing};
+use crate::shell::{self, search, sharing};
 use crate::words::language::phrase;
 
 /// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
@@ -57,26 +59,30 @@ fn update(model: &mut Model, reply: Reply) {
             }
         }
         Reply::Search(report) => search::on_worker_message(model, report),
+        // Drafts have replaced the file meanwhile.
+        Reply::CourseFile { file, .. }
+            if model.services.drafts.as_ref().is_some_and(|it| it.file(&file).is_some()) => {}
         Reply::CourseFile { file, text } => {
-            update_course(model, |model| loading::on_fetched(model, &file, text))
+            update_course(model, |model| shell::lessons::receive_file(model, &file, text))
         }
-        Reply::Cases(text) => exercises::receive_bank(model, text),
+        Reply::Cases(text) => {
+            loading::set_bank(&mut model.visitor.course, be_a_server::read_bank(text));
+            model.with_round(|round, cx| round.sync(&cx.visitor.course));
+        }
         Reply::DraftsJudged(report) => {
-            update_course(model, |model| preview::show_preview(model, report.as_deref()))
+            update_course(model, |model| drafts::show_preview(model, report.as_deref()))
         }
-        Reply::PuzzleSolved(solution) => {
-            exercises::with_puzzle(model, |open, _| puzzles::accept(open, *solution))
-        }
+        Reply::PuzzleSolved(solution) => model.with_puzzle(|open, _| puzzles::accept(open, *solution)),
         Reply::Languages(languages) => {
             model.services.languages = languages;
             shell::palette::rebuild(model);
         }
         Reply::SavedRun { name, text } => return act(model, OpenAction::Text { name, text }.into()),
         Reply::File { name, text } => return act(model, OpenAction::File { name, text }.into()),
-        Reply::ProgressFile(text) => progress_file::import(model, &text),
-        Reply::Student(student) => hand_in::set_student(model, *student),
+        Reply::ProgressFile(text) => model.with_course(|course, cx| progress_file::import(course, cx, &text)),
+        Reply::Student(student) => students::receive(&mut model.visitor.course, *student),
         Reply::FileSaved(status) => model.place.screen.status = status,
-        Reply::LectureStatus(status) => model.place.lecture.status = status,
+        Reply::LectureStatus(status) => model.place.lecture.set_status(status),
         Reply::Copied(is_done)
             if let Some(open) =
                 model.place.activity.lesson_mut().filter(|open| open.at.copy_status == Some("")) =>

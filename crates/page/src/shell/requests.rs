@@ -3,15 +3,21 @@
 use std::rc::Rc;
 
 use crate::base::selection::Selection;
+use crate::features::be_a_server::state::Round;
+use crate::features::lecture::state::{Lecture, OwnLecture};
 use crate::features::lessons::attempt;
+use crate::features::lessons::course::{Course, loading, progress_file};
 use crate::features::lessons::state::LessonState;
+use crate::features::puzzles::state::Puzzles;
 use crate::features::real_servers::orders;
+use crate::features::result_codes::state::Marking;
+use crate::features::runs::pending;
 use crate::model::activity::{Activity, Role};
 use crate::model::context::{Context, Request};
+use crate::model::msg::Effect;
 use crate::model::run::Run;
-use crate::shell::course::{loading, opening, progress_file};
 use crate::shell::model::Model;
-use crate::shell::{actions, saving};
+use crate::shell::{actions, lessons, saving};
 
 impl Model {
     #[inline(never)] // Otherwise each caller would grow by all the fields.
@@ -66,6 +72,57 @@ impl Model {
         self.try_with_run(handle);
     }
 
+    /// Lends the course to a handler. Until the handler returns, its context shows the course as it was before.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn with_course(&mut self, handle: impl FnOnce(&mut Rc<Course>, &mut Context)) {
+        let mut course = self.visitor.course.clone();
+        handle(&mut course, &mut self.split().1);
+        self.visitor.course = course;
+        carry_out(self);
+    }
+
+    /// Like [`Model::with_course`], for the table of result codes.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn with_marking(&mut self, handle: impl FnOnce(&mut Marking, &mut Context)) {
+        let mut marking = self.visitor.marking.clone();
+        handle(&mut marking, &mut self.split().1);
+        self.visitor.marking = marking;
+        carry_out(self);
+    }
+
+    /// Like [`Model::with_course`], for the place's part in a lecture and the visitor's own lecture.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn with_lecture<T>(
+        &mut self,
+        handle: impl FnOnce(&mut Lecture, &mut OwnLecture, &mut Context) -> T,
+    ) -> T {
+        let mut lecture = self.place.lecture.clone();
+        let mut own = self.visitor.lecture.clone();
+        let result = handle(&mut lecture, &mut own, &mut self.split().1);
+        self.place.lecture = lecture;
+        self.visitor.lecture = own;
+        carry_out(self);
+        result
+    }
+
+    /// Lends the open table to a handler; does nothing in any other activity.
+    pub(super) fn with_puzzle(&mut self, handle: impl FnOnce(&mut Puzzles, &mut Context)) {
+        self.with_activity(|activity, cx| {
+            if let Activity::Puzzle(open) = activity {
+                handle(Rc::make_mut(open), cx);
+            }
+        });
+    }
+
+    /// Lends the open round to a handler; does nothing in any other activity.
+    pub(super) fn with_round(&mut self, handle: impl FnOnce(&mut Round, &mut Context)) {
+        self.with_activity(|activity, cx| {
+            if let Activity::Practice(round) = activity {
+                handle(Rc::make_mut(round), cx);
+            }
+        });
+    }
+
     /// Lends the open lesson to a handler; does nothing outside lessons. A lesson that is loading gets a new run, which it
     /// keeps only if the handler has put a step into it.
     pub(super) fn with_lesson(&mut self, handle: impl FnOnce(&mut Rc<LessonState>, &mut Run, &mut Context)) {
@@ -96,6 +153,20 @@ fn carry_out_one(model: &mut Model, request: Request) {
         Request::SetAside(earlier) => set_aside(model, earlier),
         Request::Act(action) => actions::act(model, action),
         Request::PassOn(direction) => _ = model.place.lecture.pass_on(direction),
+        Request::EditLecture(edit) => {
+            model.services.pending.edits.push(edit);
+            model.request_storage(pending::Request::Refresh);
+        }
+        Request::KeepWithDeletedRun(position, item) => {
+            let deleted = &mut model.services.pending.deleted;
+            if let Some(run) = deleted.iter_mut().rfind(|run| item.run_name() == Some(&run.name)) {
+                run.items.insert(run.items.partition_point(|(other, _)| *other < position), (position, item));
+            }
+        }
+        Request::ChooseWords(has_paper_words) => {
+            model.visitor.wants_paper_words = Some(has_paper_words);
+            model.effects.push(Effect::SavePreferences);
+        }
         Request::Save => saving::schedule_save(model),
         Request::SaveClosed(run) => saving::save_closed_run(model, run),
         Request::Storage(request) => model.request_storage(request),
@@ -107,8 +178,12 @@ fn carry_out_one(model: &mut Model, request: Request) {
         }
         Request::EndPresenting => model.set_presenting(false),
         Request::ForgetRedo => model.visit.forget_redo(),
-        Request::Fetch(file) => loading::fetch(model, &file),
-        Request::FetchIndex => opening::request_index(model),
+        Request::Fetch(file) => {
+            if let Some(text) = model.with_context(|cx| loading::fetch(cx, &file)) {
+                lessons::receive_file(model, &file, text);
+            }
+        }
+        Request::FetchIndex => model.with_course(loading::request_index),
         Request::KeepAttempt(key, run) => {
             let attempts = &mut Rc::make_mut(&mut model.visitor.course).attempts;
             match run {

@@ -6,7 +6,6 @@ pub mod storage_reports;
 
 use crate::export::{self, Form};
 use crate::features::commands::console::line::LineContent;
-use crate::features::lecture::item::LectureEdit;
 use crate::features::runs::NewPace;
 use crate::features::runs::autosave::needs_saving;
 use crate::features::runs::pending::Request;
@@ -109,12 +108,7 @@ fn rename(model: &mut Model, wanted: &str) {
     let name = model.visitor.saved_runs.unique_name(wanted);
     let old = std::mem::replace(&mut run.name, name.clone());
     run.branches.renamed(&old, &name);
-    let lecture = &mut model.visitor.lecture;
-    LectureEdit::RenameRun(old.clone(), name.clone()).apply(&mut lecture.items);
-    let removed = lecture.removals.iter_mut().flat_map(|removal| removal.items_mut());
-    for item in removed.chain(model.place.lecture.cursor.as_mut().map(|cursor| &mut cursor.item)) {
-        item.rename_run(&[(&old, &name)].into());
-    }
+    model.place.lecture.rename_run(&mut model.visitor.lecture, &old, &name);
     model.visit.claim_run(&name);
     if needs_saving(&model.page()) {
         model.visit.rename_run(&old, &name);

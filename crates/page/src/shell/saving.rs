@@ -25,7 +25,7 @@ pub(crate) fn schedule_save(model: &mut Model) {
 /// Protects the open run from Undo if the lecture has it.
 pub(crate) fn claim_if_listed(model: &mut Model) {
     let Some(Run { name, seen, .. }) = model.place.activity.run() else { return };
-    if seen.is_some() && model.visitor.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
+    if seen.is_some() && model.visitor.lecture.has_run(name) {
         model.visit.claim_run(name);
     }
 }

@@ -1,14 +1,12 @@
 //! Opens dialogs, and applies the visitor's preferences.
 
-use std::rc::Rc;
-
 use crate::features::lessons;
+use crate::features::lessons::course::loading;
 use crate::features::runs::autosave;
 use crate::features::story::notes;
 use crate::model::layout::{LibraryTab, Section, Tool};
 use crate::model::msg::Effect;
 use crate::model::screen::{Dialog, Preferences, TextSize, Theme};
-use crate::shell::course::opening;
 use crate::shell::model::Model;
 use crate::words::language::current;
 
@@ -16,13 +14,13 @@ use crate::words::language::current;
 pub fn open_library(model: &mut Model, library_tab: LibraryTab) {
     open_dialog(model, Dialog::Runs);
     model.place.screen.open_library(library_tab);
-    opening::request_index(model);
+    model.with_course(loading::request_index);
     model.place.screen.shows_homework_form = false;
 }
 
 pub(crate) fn open_homework_form(model: &mut Model) {
     open_library(model, LibraryTab::Teaching);
-    Rc::make_mut(&mut model.visitor.course).close_results();
+    model.visitor.marking.close();
     model.place.screen.shows_homework_form = true;
 }
 

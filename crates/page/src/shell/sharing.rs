@@ -3,8 +3,11 @@
 use crate::features::figure_2;
 use crate::features::inspector::highlight;
 use crate::features::inspector::selection::select;
+use crate::features::lecture::playing;
 use crate::features::lessons::state::LessonAction;
 use crate::features::lessons::{self, subject};
+use crate::features::puzzles;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::NewPace;
 use crate::features::runs::loading;
 use crate::features::runs::saved_run;
@@ -15,7 +18,7 @@ use crate::features::share::state::{ShareAction, Sharing};
 use crate::features::story::notes;
 use crate::lesson::course::Files;
 use crate::model::action::{Action, OpenAction};
-use crate::model::activity::Move;
+use crate::model::activity::{Move, Story};
 use crate::model::context::Context;
 use crate::model::layout::LibraryTab;
 use crate::model::msg::Effect;
@@ -28,8 +31,7 @@ use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size};
 use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::recording::{Digest, Moment, Origin};
-use crate::shell::course::{opening, preview};
-use crate::shell::lecture::playing;
+use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::shell::{self, exercises, scenarios, settings};
 use crate::sim::event::EventId;
@@ -116,7 +118,8 @@ fn update_link(model: &mut Model) {
         model.activity().run().map_or(0, |run| run.branches.all.len().saturating_sub(1));
     let page = model.page();
     let mut sharing = page.screen.sharing.clone();
-    let own = preview::link_to_share(&page, sharing.included).filter(|_| sharing.of_lesson);
+    let draft = page.services.drafts.as_ref().zip(page.lesson()).filter(|_| sharing.of_lesson);
+    let own = draft.and_then(|(drafts, lesson)| drafts.link_to_share(&lesson.link, sharing.included));
     sharing.private = own.as_ref().map(|(_, private)| *private).unwrap_or_default();
     let own = own.map(|(link, _)| link);
     let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link.fragment()));
@@ -238,24 +241,32 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         Target::Live => shell::live::open(model),
         Target::LessonList => {
             model.go(Move::Home);
-            crate::shell::course::update::update(model, LessonAction::Show);
+            shell::lessons::update(model, LessonAction::Show);
         }
-        Target::DailyChallenge => crate::shell::course::update::update(model, LessonAction::OpenDaily),
-        Target::Verify(code) => crate::shell::course::results::open_link(model, code),
-        Target::Logs(table) => exercises::open_table(model, &table),
-        Target::Puzzle(number) => exercises::open_puzzle(model, number),
+        Target::DailyChallenge => shell::lessons::update(model, LessonAction::OpenDaily),
+        Target::Verify(code) => {
+            shell::lessons::update_marks(model, code.map_or(MarksAction::Show(None), MarksAction::AddCode))
+        }
+        Target::Logs(table) => exercises::open_table(model, puzzles::read_address(&table)),
+        Target::Puzzle(number) => {
+            exercises::open_table(model, puzzles::practise(number.unwrap_or(1)));
+            if number.is_none() {
+                model.place.screen.notice =
+                    Some(Notice { text: phrase!("puzzle.no_number").to_string(), offer: None });
+            }
+        }
         Target::Figure2(id) => settings::open_library(model, figure_2::find_library_tab(&id)),
         Target::Round(source) => exercises::open_round(model, source),
         Target::Scenario(id) => _ = scenarios::open(model, &id),
         Target::Situation(_) if !admits(model, &OpenAction::New.into()) => {}
-        Target::Situation(example) => _ = scenarios::open_situation(model, example, &example.title()),
-        Target::Lesson { link, homework } => opening::open_link(model, link, homework),
-        Target::Plan { plan, step } => playing::present_plan(model, plan?, step),
-        Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,
+        Target::Situation(example) => {
+            _ = scenarios::open_story(model, Story::Situation(example), example.script, &example.title())
+        }
+        Target::Lesson { link, homework } => shell::lessons::open(model, link, Some(homework)),
+        Target::Plan { plan, step } => shell::lecture::go(model, playing::find_in_plan(plan?, step)),
+        Target::OwnLesson { files, step } => drafts::receive(model, files?, step)?,
         Target::Lecture(parcel) => {
-            model.place.lecture.received = Some(parcel?);
-            model.place.lecture.replacement = None;
-            model.place.lecture.status.clear();
+            model.place.lecture.receive(parcel?);
             settings::open_library(model, LibraryTab::Runs);
         }
         Target::Script { text, slowdown } => {
@@ -269,7 +280,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
 
 /// Opens a lesson that was handed out as a file.
 pub(crate) fn open_own_lesson(model: &mut Model, files: Files) {
-    if let Err(why) = preview::receive(model, files, None) {
+    if let Err(why) = drafts::receive(model, files, None) {
         show_error(&mut model.place.screen, why.into());
     }
 }

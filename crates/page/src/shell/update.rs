@@ -9,6 +9,7 @@ use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::facts;
+use crate::features::article;
 use crate::features::branches::state::StepScope;
 use crate::features::chart::state::ChartScene;
 use crate::features::commands;
@@ -19,6 +20,7 @@ use crate::features::history::viewport::Scene;
 use crate::features::inside;
 use crate::features::inspector::selection::resume_after_message;
 use crate::features::lecture::notes_window::PresenterMsg;
+use crate::features::lecture::playing;
 use crate::features::lessons;
 use crate::features::lessons::course::Course;
 use crate::features::lessons::state::LessonState;
@@ -40,11 +42,10 @@ use crate::model::msg::{Effect, Msg};
 use crate::model::page::{Page, RunPage};
 use crate::model::run::Run;
 use crate::recording::Frame;
-use crate::shell::lecture::playing;
 use crate::shell::live::watching;
 use crate::shell::model::{LastKey, Model};
 use crate::shell::visit::{address, reload};
-use crate::shell::{self, actions, article, inputs, replies};
+use crate::shell::{self, actions, inputs, replies};
 use crate::sim::event::EventId;
 use crate::timeline;
 use crate::timeline::caption::CaptionText;
@@ -293,8 +294,8 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
         }
         origins::warn(run, &mut cx.screen.notice, cx.effects)
     });
-    if wall.is_none() || model.place.lecture.passed_press.is_some() {
-        playing::sync(model);
+    if (wall.is_none() || model.place.lecture.has_passed_press()) && playing::needs_sync(&model.page()) {
+        shell::lecture::sync(model);
     }
     model.with_run(|run, role, cx| sync_run(run, role, cx, wall));
 }

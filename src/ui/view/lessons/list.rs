@@ -8,6 +8,7 @@ use crate::ui::state::features::lessons::data::{Index, IndexEntry};
 use crate::ui::state::features::lessons::link::Link;
 use crate::ui::state::features::lessons::progress::Progress;
 use crate::ui::state::features::lessons::state::{LessonAction, LoadState};
+use crate::ui::state::features::result_codes::state::MarksAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::view::backup;
@@ -64,7 +65,7 @@ pub(crate) fn teaching(index: &Index, page: &Page, send: &Callback<Msg>) -> Html
     html! {
         <>
             <p class="row">
-                { button(send, "", phrase!("course.check_result").text(), LessonAction::ShowResults(None)) }
+                { button(send, "", phrase!("course.check_result").text(), MarksAction::Show(None)) }
                 if has_plans(index) { <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a> }
             </p>
             { for PLANS.iter().filter(|_| has_plans(index)).map(|(minutes, _)| plan(*minutes, send)) }

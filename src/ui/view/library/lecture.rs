@@ -10,7 +10,7 @@ use crate::ui::browser::lectures;
 use crate::ui::browser::storage::Local;
 use crate::ui::state::features::lecture::item::{Item, Subject};
 use crate::ui::state::features::lecture::state::LectureAction;
-use crate::ui::state::features::lecture::{items, link};
+use crate::ui::state::features::lecture::{items, link, playing};
 use crate::ui::state::features::runs::state::show_name;
 use crate::ui::state::features::runs::storage::load_latest;
 use crate::ui::state::features::story::notes;
@@ -18,7 +18,6 @@ use crate::ui::state::model::action::{Action, StoryAction};
 use crate::ui::state::model::activity::Role;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::shell::lecture::playing;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::runs::import_button;
@@ -26,7 +25,7 @@ use crate::words::language::{Phrase, phrase};
 
 pub(super) fn view(title: Phrase, page: &Page, send: &Callback<Msg>) -> Html {
     let carry = |carry: fn(Result<String, String>, &Callback<Msg>)| {
-        let items = page.visitor.lecture.items.clone();
+        let items = page.visitor.lecture.items().to_vec();
         let send = send.clone();
         let unsaved = page.services.pending.runs.clone();
         let has_paper_words = page.visitor.wants_paper_words;
@@ -35,25 +34,29 @@ pub(super) fn view(title: Phrase, page: &Page, send: &Callback<Msg>) -> Html {
             carry(link::encode(&load_run, &items, has_paper_words), &send)
         }
     };
-    let ticked =
-        page.lecture.ticked.iter().filter(|item| item.find_in(&page.visitor.lecture.items).is_some()).count();
+    let ticked = page
+        .lecture
+        .ticked()
+        .iter()
+        .filter(|item| item.find_in(page.visitor.lecture.items()).is_some())
+        .count();
     // Undoing a replacement is offered above the list, which may be long.
-    let undoes_replacement = page.visitor.lecture.removals.last().map(|removal| !removal.added.is_empty());
+    let undoes_replacement = page.visitor.lecture.latest_removal().map(|removal| !removal.added.is_empty());
     let undo = |label: Phrase| button("btn", label.text(), LectureAction::UndoRemoval.into(), send);
     html! {
         <section class="runs playlist">
             <h3>{ title.text() }</h3>
             <p>{ phrase!("playlist.help").text() }</p>
-            if !page.visitor.lecture.items.is_empty() {
+            if !page.visitor.lecture.items().is_empty() {
                 <div class="row">
                     { button("btn primary", phrase!("playlist.present").text(), LectureAction::Present(0).into(), send) }
                     <button class="btn" onclick={carry(lectures::copy_link)}>{ phrase!("playlist.copy_link").text() }</button>
                     <button class="btn" onclick={carry(lectures::save_file)}>{ phrase!("playlist.save_file").text() }</button>
                 </div>
             }
-            <p role="status">if page.lecture.received.is_none() { { &page.lecture.status } }</p>
+            <p role="status">if page.lecture.received().is_none() { { page.lecture.status() } }</p>
             if undoes_replacement == Some(true) { <div class="row">{ undo(phrase!("lecture.replace.undo")) }</div> }
-            <ol>{ for (0..page.visitor.lecture.items.len()).map(|position| row(page, position, send)) }</ol>
+            <ol>{ for (0..page.visitor.lecture.items().len()).map(|position| row(page, position, send)) }</ol>
             <div class="row">{ offer_runs(page, send) }</div>
             <div class="row">
                 if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureAction::RemoveUnticked.into(), send) } }
@@ -85,7 +88,7 @@ fn offer_runs(page: &Page, send: &Callback<Msg>) -> Html {
     let listed: BTreeSet<&str> = page
         .visitor
         .lecture
-        .items
+        .items()
         .iter()
         .filter(|item| item.change.is_empty())
         .filter_map(Item::run_name)
@@ -118,7 +121,7 @@ fn offer_runs(page: &Page, send: &Callback<Msg>) -> Html {
 pub(super) fn offer(page: &Page, send: &Callback<Msg>) -> Html {
     let decline =
         button("btn plain", phrase!("playlist.decline").text(), LectureAction::Decline.into(), send);
-    if let Some(minutes) = page.lecture.replacement {
+    if let Some(minutes) = page.lecture.replacement() {
         return html! {
             <section class="runs playlist received" role="alert">
                 <h3>{ phrase!("lecture.replace.ask", minutes = u32::from(minutes)).to_string() }</h3>
@@ -127,35 +130,35 @@ pub(super) fn offer(page: &Page, send: &Callback<Msg>) -> Html {
             </section>
         };
     }
-    let Some(parcel) = &page.lecture.received else { return Html::default() };
+    let Some(parcel) = page.lecture.received() else { return Html::default() };
     let keep = |presents| send_on_click(LectureAction::Keep { presents }.into(), send);
     let title = |(nth, item): (usize, &Item)| html! { <li><b>{ format!("{}. {}", nth + 1, items::describe(page, item)) }</b></li> };
     html! {
         <section class="runs playlist received">
             <h3>{ phrase!("playlist.received", n = parcel.items.len()).to_string() }</h3>
             <p>{ phrase!("playlist.received.help").text() }</p>
-            if !page.visitor.lecture.items.is_empty() { <p>{ phrase!("playlist.received.revised").text() }</p> }
+            if !page.visitor.lecture.items().is_empty() { <p>{ phrase!("playlist.received.revised").text() }</p> }
             <div class="row">
                 <button class="btn primary" onclick={keep(true)}>{ phrase!("playlist.keep_and_present").text() }</button>
                 <button class="btn" onclick={keep(false)}>{ phrase!("playlist.keep").text() }</button>
-                if !page.visitor.lecture.items.is_empty() { { button("btn", phrase!("playlist.replace").text(), LectureAction::Replace.into(), send) } }
+                if !page.visitor.lecture.items().is_empty() { { button("btn", phrase!("playlist.replace").text(), LectureAction::Replace.into(), send) } }
                 { decline }
             </div>
-            <p role="status">{ &page.lecture.status }</p>
+            <p role="status">{ page.lecture.status() }</p>
             <ol>{ for parcel.items.iter().enumerate().map(title) }</ol>
         </section>
     }
 }
 
 fn row(page: &Page, position: usize, send: &Callback<Msg>) -> Html {
-    let list = &page.visitor.lecture.items;
+    let list = page.visitor.lecture.items();
     let item = &list[position];
     let title = items::describe(page, item);
     let control = |sign: &'static str, label: Phrase, msg: LectureAction, disabled: bool| {
         html! { <ActionButton class="btn" is_enabled={!disabled} label={label.to_string()} title={label.to_string()} msg={Action::from(msg)} send={send.clone()}>{ sign }</ActionButton> }
     };
     let shift = |direction| LectureAction::Move(item.clone(), direction);
-    let checked = item.find_in(&page.lecture.ticked).is_some();
+    let checked = item.find_in(page.lecture.ticked()).is_some();
     let annotated = item.clone();
     let oninput = send.reform(move |event: InputEvent| {
         let note = event.target_unchecked_into::<HtmlTextAreaElement>().value();

@@ -5,47 +5,48 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
-use crate::features::lecture::item::Item;
+use crate::features::lecture::item::{Item, LectureEdit};
 use crate::features::lecture::plan;
+use crate::features::lessons::data;
 use crate::raft::Time;
 
 /// The visitor's own lecture.
 #[derive(Clone, Debug, Default)]
 pub struct OwnLecture {
     /// The visitor's own list. No two items have the same [key](Item::key).
-    pub items: Vec<Item>,
+    pub(super) items: Vec<Item>,
     /// Whether the storage has been asked for `items`. A first visit doesn't ask until it needs them.
-    pub is_requested: bool,
+    pub(super) is_requested: bool,
     /// The title of each step and challenge, by its address; empty until the list of lessons has loaded.
-    pub titles: Rc<BTreeMap<String, String>>,
+    pub(super) titles: Rc<BTreeMap<String, String>>,
     /// What *Undo* can take back. The latest removal is the last.
-    pub removals: Vec<Removal>,
+    pub(super) removals: Vec<Removal>,
 }
 
 /// The open place's part in a lecture, and what it edits of the visitor's own.
 ///
 /// An activity knows only its own stops. When it has none left, it calls `Lecture::pass_on`, and
-/// `tools/lecture/playing.rs` then opens the neighbouring item.
+/// the shell then opens the neighbouring item.
 #[derive(Clone, Debug, Default)]
 pub struct Lecture {
     /// `None` unless the open place belongs to a lecture.
-    pub cursor: Option<Cursor>,
+    pub(super) cursor: Option<Cursor>,
     /// A press for which the open activity had no stop.
-    pub passed_press: Option<Direction>,
+    pub(super) passed_press: Option<Direction>,
     /// The item whose saved run is being fetched.
-    pub fetching: Option<Arrival>,
+    pub(super) fetching: Option<Arrival>,
     /// The direction from which the open item was reached, until the item has loaded and shows its first or last stop.
-    pub entering: Option<Direction>,
+    pub(super) entering: Option<Direction>,
     /// The lecture that came in a link or a file, until the visitor keeps or declines it.
-    pub received: Option<Parcel>,
+    pub(super) received: Option<Parcel>,
     /// Whether `received` takes the place of `items` once its runs are stored, rather than joining them.
-    pub is_replacing: bool,
+    pub(super) is_replacing: bool,
     /// The minutes of the plan that replaces `items` if the visitor agrees.
-    pub replacement: Option<u8>,
+    pub(super) replacement: Option<u8>,
     /// The items that are ticked in the editor.
-    pub ticked: Vec<Item>,
+    pub(super) ticked: Vec<Item>,
     /// The outcome of the latest attempt to share or keep a lecture.
-    pub status: String,
+    pub(super) status: String,
 }
 
 /// A removal of items, or the replacement of the whole list.
@@ -57,12 +58,6 @@ pub struct Removal {
     pub added: Vec<Item>,
     /// Whether the visitor had chosen the paper's words before; `None` unless the replacement brought a wording.
     pub had_paper_words: Option<bool>,
-}
-
-impl Removal {
-    pub(crate) fn items_mut(&mut self) -> impl Iterator<Item = &mut Item> {
-        self.removed.iter_mut().map(|(_, item)| item).chain(&mut self.added)
-    }
 }
 
 /// The current item. It is named rather than counted, because the list may change meanwhile.
@@ -175,6 +170,7 @@ impl Lecture {
     pub(crate) fn replace_items(&mut self, own: &mut OwnLecture, items: Vec<Item>) {
         let position = self.position(own);
         let before = std::mem::replace(&mut own.items, items);
+        own.is_requested = true;
         if self.position(own).is_none() {
             let successor = position.and_then(|position| own.items.get(position));
             let renamed =
@@ -188,5 +184,112 @@ impl Lecture {
     pub(crate) fn pass_on(&mut self, direction: Direction) -> bool {
         self.passed_press = self.is_on().then_some(direction);
         self.is_on()
+    }
+
+    pub(crate) fn has_passed_press(&self) -> bool {
+        self.passed_press.is_some()
+    }
+
+    pub(crate) fn take_passed_press(&mut self) -> Option<Direction> {
+        self.passed_press.take()
+    }
+
+    pub fn cursor(&self) -> Option<&Cursor> {
+        self.cursor.as_ref()
+    }
+
+    /// Makes the open place an item of a lecture, or with `None` takes it out of the lecture.
+    pub(crate) fn set_cursor(&mut self, cursor: Option<Cursor>) {
+        self.cursor = cursor;
+    }
+
+    /// Makes the open place the item that has just been reached in this direction.
+    pub(crate) fn arrive(&mut self, cursor: Cursor, direction: Direction) {
+        self.cursor = Some(cursor);
+        self.entering = Some(direction);
+    }
+
+    /// Records that the item has loaded. Returns the direction in which it was reached; `None` if it had loaded before.
+    pub(crate) fn enter(&mut self, recorded_until: Option<Time>) -> Option<Direction> {
+        let direction = self.entering.take()?;
+        self.cursor.as_mut()?.recorded_until = recorded_until;
+        Some(direction)
+    }
+
+    pub(crate) fn await_run(&mut self, arrival: Arrival) {
+        self.fetching = Some(arrival);
+    }
+
+    /// Returns the item whose saved run has just arrived; `None` if no item waits for a run.
+    pub(crate) fn take_awaited(&mut self) -> Option<Arrival> {
+        self.fetching.take()
+    }
+
+    /// Gives a run its new name in the list, in what *Undo* can bring back, and in the cursor.
+    pub(crate) fn rename_run(&mut self, own: &mut OwnLecture, old: &String, new: &String) {
+        LectureEdit::RenameRun(old.clone(), new.clone()).apply(&mut own.items);
+        let removed = own
+            .removals
+            .iter_mut()
+            .flat_map(|it| it.removed.iter_mut().map(|(_, item)| item).chain(&mut it.added));
+        for item in removed.chain(self.cursor.as_mut().map(|cursor| &mut cursor.item)) {
+            item.rename_run(&[(old, new)].into());
+        }
+    }
+
+    /// Offers the visitor a lecture that has come in a link or a file.
+    pub(crate) fn receive(&mut self, parcel: Parcel) {
+        self.received = Some(parcel);
+        self.replacement = None;
+        self.status.clear();
+    }
+
+    pub fn received(&self) -> Option<&Parcel> {
+        self.received.as_ref()
+    }
+
+    pub fn replacement(&self) -> Option<u8> {
+        self.replacement
+    }
+
+    pub fn ticked(&self) -> &[Item] {
+        &self.ticked
+    }
+
+    pub fn status(&self) -> &str {
+        &self.status
+    }
+
+    pub(crate) fn set_status(&mut self, status: String) {
+        self.status = status;
+    }
+}
+
+impl OwnLecture {
+    /// Takes the titles of all steps and challenges from the list of lessons.
+    pub(crate) fn read_titles(&mut self, index: &str) {
+        self.titles = Rc::new(data::read::titles(index).unwrap_or_default());
+    }
+
+    pub fn items(&self) -> &[Item] {
+        &self.items
+    }
+
+    /// Returns whether an item opens the saved run with this name.
+    pub fn has_run(&self, name: &str) -> bool {
+        self.items.iter().any(|item| item.run_name() == Some(name))
+    }
+
+    pub fn latest_removal(&self) -> Option<&Removal> {
+        self.removals.last()
+    }
+
+    /// Returns whether the storage has yet to be asked for the items, and counts it as asked.
+    pub(crate) fn request_items(&mut self) -> bool {
+        !std::mem::replace(&mut self.is_requested, true)
+    }
+
+    pub(crate) fn remove_run(&mut self, name: &str) {
+        LectureEdit::RemoveRun(name.into()).apply(&mut self.items);
     }
 }

@@ -1,4 +1,9 @@
-//! The loaded lists of the course, the learner's progress, and the result codes that a teacher has pasted.
+//! The loaded lists of the course, and the learner's progress.
+
+pub mod loading;
+pub mod progress_file;
+pub mod review;
+pub mod students;
 
 use crate::decide::{Bank, Topic};
 use crate::features::be_a_server::state::PracticeAction;
@@ -8,14 +13,9 @@ use crate::features::lessons::place::SolutionState;
 use crate::features::lessons::progress::{Practice, Progress, StepOutcome};
 use crate::features::lessons::state::{LessonState, LoadState};
 use crate::features::lessons::student::{OtherStudent, Student, StudentId, find_name};
-use crate::lesson::data::{Lesson, Part, Sheet};
-use crate::lesson::marks::{Choices, Judgement, Marks, Roster};
-use crate::lesson::pasted::{Class, Source};
+use crate::lesson::data::{Lesson, Part};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-
-/// The fragment of the table of result codes.
-pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
 
 /// What the page knows about the course, whichever activity is open.
 #[derive(Clone, Debug, Default)]
@@ -32,12 +32,6 @@ pub struct Course {
     /// The saved run of each attempt that was left in this tab.
     pub attempts: BTreeMap<AttemptKey, Rc<str>>,
     pub review_state: ReviewState,
-    /// Every edition of every challenge, to judge result codes by.
-    pub editions: LoadState<Vec<Sheet>>,
-    /// The table of result codes, or `None` if it is closed.
-    pub results: Option<Rc<Results>>,
-    /// The table that was closed, which opens again as it was.
-    pub closed_results: Option<Rc<Results>>,
     /// Whether this site has its owner's lessons in place of the course.
     pub is_own_course: bool,
     /// The progress in the course, while other lessons are open. Their names may be the same as ours.
@@ -120,37 +114,6 @@ impl Review {
     }
 }
 
-/// What a teacher has pasted or dropped, and its verdicts. The large parts are shared, because each batch of verdicts copies it.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Results {
-    pub text: Rc<str>,
-    pub files: Vec<Rc<Source>>,
-    /// Why some of the files that were added last couldn't be read.
-    pub unread_files: Vec<String>,
-    /// The homework's link or its challenges, as they were typed.
-    pub homework: String,
-    pub choices: Choices,
-    /// What `text` and `files` hold. Empty if they are refused.
-    pub class: Rc<Class>,
-    /// Why they are refused.
-    pub refusal: Option<String>,
-    pub roster: Rc<Roster>,
-    /// The judgements so far, in the order of the class's submissions.
-    pub judgements: Vec<Rc<Judgement>>,
-    /// The marks, or what is wrong with `homework`. `None` until all codes are judged and the students are known.
-    pub marks: Option<Result<Marks, String>>,
-    /// The position of the submission whose solution was opened last.
-    pub opened: Option<usize>,
-    /// Whether the tab has no room for it, so that a reload would lose it.
-    pub is_too_large: bool,
-}
-
-impl Results {
-    pub fn is_busy(&self) -> bool {
-        self.judgements.len() < self.class.submissions.len()
-    }
-}
-
 impl Course {
     /// Creates the state from the saved progress.
     pub fn new(progress: &str) -> Course {
@@ -164,11 +127,7 @@ impl Course {
 
     /// Returns the results of practice. They are kept with the course's progress, also while other lessons are open.
     pub fn practice(&self) -> &Practice {
-        &self.course_progress.as_ref().unwrap_or(&self.progress).practice
-    }
-
-    pub(crate) fn practice_mut(&mut self) -> &mut Practice {
-        &mut self.course_progress.as_mut().unwrap_or(&mut self.progress).practice
+        &self.own_progress().practice
     }
 
     /// Returns the missed questions of the lessons that have loaded, in the order of the course.
@@ -203,17 +162,7 @@ impl Course {
     /// Returns whether the student has a name or any progress, which the next student shouldn't inherit.
     pub fn has_work(&self) -> bool {
         let has_name = self.student.as_ref().is_some_and(|student| find_name(&student.identities).is_some());
-        has_name || !self.course_progress.as_ref().unwrap_or(&self.progress).is_empty()
-    }
-
-    /// Closes the table of result codes, and keeps what was pasted.
-    pub(crate) fn close_results(&mut self) {
-        self.closed_results = self.results.take().or(self.closed_results.take());
-    }
-
-    /// Returns the table of result codes, whether it is open or closed.
-    pub fn find_results(&self) -> Option<&Results> {
-        self.results.as_deref().or(self.closed_results.as_deref())
+        has_name || !self.own_progress().is_empty()
     }
 
     /// Returns today's challenge, once the date and the index are known.
@@ -255,14 +204,35 @@ impl Course {
             Achievement::LeftAt { lesson, step } => self.progress.leave_at(&lesson, &step),
             Achievement::Challenge { id, actions, code } => self.progress.solve(&id, actions, code),
             Achievement::Puzzle { number, is_right } => {
-                _ = self.practice_mut().puzzles.entry(number).or_insert(is_right)
+                _ = self.own_progress_mut().practice.puzzles.entry(number).or_insert(is_right)
             }
             Achievement::Case { topic, answer, is_right } => {
-                self.practice_mut().mastery.0.entry(topic).or_default().add(answer, is_right)
+                self.own_progress_mut().practice.mastery.0.entry(topic).or_default().add(answer, is_right)
             }
             Achievement::WrongValue(topic) => {
-                self.practice_mut().mastery.0.entry(topic).or_default().add_wrong_value()
+                self.own_progress_mut().practice.mastery.0.entry(topic).or_default().add_wrong_value()
             }
         }
+    }
+
+    /// Returns the progress in the course, also while other lessons are open.
+    pub(crate) fn own_progress(&self) -> &Progress {
+        self.course_progress.as_ref().unwrap_or(&self.progress)
+    }
+
+    pub(crate) fn own_progress_mut(&mut self) -> &mut Progress {
+        self.course_progress.as_mut().unwrap_or(&mut self.progress)
+    }
+
+    /// Puts the course's progress out of reach of other lessons.
+    pub(crate) fn begin_drafts(&mut self) {
+        if self.course_progress.is_none() {
+            self.course_progress = Some(std::mem::take(&mut self.progress));
+            self.review_state.review = None;
+        }
+    }
+
+    pub(crate) fn end_drafts(&mut self) {
+        self.progress = self.course_progress.take().unwrap_or_default();
     }
 }

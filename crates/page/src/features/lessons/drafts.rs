@@ -2,6 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::features::lessons::data;
+use crate::features::lessons::link::Link;
+use crate::lesson::course::Files;
+use crate::lesson::hand_out::{self, Included};
+use crate::lesson::parcel;
+use crate::words::language::phrase;
+
 /// A folder of draft lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonPreview {
@@ -21,9 +31,105 @@ pub struct LessonPreview {
     pub whole_link: String,
 }
 
+/// What the worker has made of the drafts.
+pub(crate) enum Verdict {
+    /// They can't be opened, for this reason.
+    Refused(String),
+    /// The worker has failed.
+    Unchecked,
+    /// Their files are ready. The first time, this has the id of their lesson if there is only one.
+    Rendered(Option<String>),
+}
+
 impl LessonPreview {
     /// Returns a rendered file by its name without the extension.
     pub fn file(&self, name: &str) -> Option<&String> {
         self.files.get(&format!("{name}.json"))
+    }
+
+    /// Creates the preview of a lesson that was handed out.
+    ///
+    /// # Errors
+    /// If it is too large.
+    pub(crate) fn of_received(texts: Files) -> Result<LessonPreview, &'static str> {
+        let whole_link = parcel::encode(&texts)?;
+        // A teacher may give students the address that the browser shows.
+        let without_notes = hand_out::prepare(&texts, Included { notes: false, ..Included::ALL });
+        let received_link = Some(parcel::encode(&without_notes)?);
+        Ok(LessonPreview { texts, received_link, whole_link, ..LessonPreview::default() })
+    }
+
+    pub(crate) fn has_received(&self, texts: &Files) -> bool {
+        self.received_link.is_some() && self.texts == *texts
+    }
+
+    /// Takes the browser's report about an author's folder. Returns the request for the worker; `None` if it has no files.
+    pub(crate) fn read_folder(&mut self, report: &str) -> Option<String> {
+        let value: Value = serde_json::from_str(report).unwrap_or_default();
+        self.name = value["name"].as_str().unwrap_or("lessons").to_string();
+        self.received_link = None;
+        self.error = match value["damaged"].as_str().zip(value["line"].as_u64()) {
+            Some((path, line)) => Some(phrase!("open.not_utf8", name = path, n = line).to_string()),
+            None => value["error"].as_str().map(String::from),
+        };
+        self.texts = Files::deserialize(&value["texts"]).ok()?;
+        Some(json!([value["texts"], value["lent"]]).to_string())
+    }
+
+    /// Takes the worker's report, which is `None` if the worker has failed.
+    pub(crate) fn read_verdict(&mut self, report: Option<&str>) -> Verdict {
+        let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
+        if let Some(why) = value["refusal"].as_str() {
+            return Verdict::Refused(phrase!("open.lesson", why = why.to_string()).to_string());
+        }
+        if !value.is_object() {
+            self.error = Some("the lesson checker could not be loaded".into());
+            return Verdict::Unchecked;
+        }
+        let is_first = self.files.is_empty();
+        let text = |value: &Value| value.as_str().unwrap_or_default().to_string();
+        let fault = |fault: &Value| (text(&fault[0]), fault[1].as_u64().unwrap_or(1), text(&fault[2]));
+        self.faults = value["faults"].as_array().into_iter().flatten().map(fault).collect();
+        self.files = value["files"]
+            .as_object()
+            .into_iter()
+            .flatten()
+            .map(|(name, file)| (name.clone(), text(file)))
+            .collect();
+        if self.received_link.is_some() {
+            // It was checked without our lists, which it falls back on.
+            let lacking = ["glossary", "misconceptions"]
+                .into_iter()
+                .filter(|list| !self.texts.contains_key(&format!("{list}.md")));
+            lacking.for_each(|list| drop(self.files.remove(&format!("{list}.json"))));
+        }
+        Verdict::Rendered(self.find_only_lesson().filter(|_| is_first))
+    }
+
+    /// Returns the lesson's id if the index lists exactly one.
+    fn find_only_lesson(&self) -> Option<String> {
+        let mut lessons = data::index(self.file("index")?).ok()?.lessons;
+        lessons.pop().filter(|_| lessons.is_empty()).map(|lesson| lesson.id)
+    }
+
+    /// Returns the link that holds a lesson or a challenge, or why there is none, and what `included` could add to it.
+    /// Returns `None` if the lesson is ours.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn link_to_share(
+        &self,
+        link: &Link,
+        included: Included,
+    ) -> Option<(Result<String, &'static str>, Included)> {
+        let path = link
+            .to_challenge()
+            .map_or(format!("{}/lesson.md", link.file), |id| format!("challenges/{id}.md"));
+        self.texts.get(&path)?;
+        let texts = parcel::select(&self.texts, &path);
+        // The notes may link to a challenge that the lesson itself doesn't need.
+        let prepared = parcel::select(&hand_out::prepare(&texts, included), &path);
+        Some((
+            parcel::encode(&prepared).map(|fragment| link.append_to(&fragment)),
+            Included::found_in(&texts),
+        ))
     }
 }

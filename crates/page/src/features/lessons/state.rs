@@ -10,7 +10,6 @@ use crate::features::puzzles::state::Puzzles;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::data::{AnswerMethod, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::means::Means;
-use crate::lesson::pasted::Source;
 use crate::lesson::view::View;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
@@ -49,29 +48,6 @@ pub enum HandInAction {
     Save,
     /// Goes on as another student of this browser, or with `None` as a new one.
     SwitchStudent(Option<StudentId>),
-}
-
-/// An action in the list of marks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MarksAction {
-    SetHomework(String),
-    /// Ticks or unticks the column with this id among those that identify a student.
-    ToggleColumn(String),
-    /// Joins the namesakes whose rows have this key, or separates them again.
-    ToggleJoin(String),
-    /// Counts the student with the key `alias` as the one with the key `name`, who has used the same browser.
-    AddAlias {
-        alias: String,
-        name: String,
-    },
-    /// Takes back the aliases of the student with this key.
-    RemoveAliases(String),
-    /// Adds files and folders that were dropped or chosen. An `Err` says why one can't be read.
-    AddFiles(Vec<Result<Source, String>>),
-    RemoveFiles,
-    /// Plays the submission at this position.
-    OpenSolution(usize),
-    Save,
 }
 
 impl LessonState {
@@ -241,6 +217,19 @@ impl LessonState {
     pub fn is_staged(&self) -> bool {
         self.is_loaded() && !self.at.away
     }
+
+    /// Forgets what has loaded, because other lessons have replaced the course. Returns the file to load again.
+    pub(crate) fn unload(&mut self) -> String {
+        self.lesson = None;
+        self.sheet = None;
+        self.error = None;
+        self.is_review = false;
+        self.link.file.clone()
+    }
+
+    pub(crate) fn end_homework(&mut self) {
+        self.homework.challenges.clear();
+    }
 }
 
 /// A message about lessons.
@@ -296,8 +285,6 @@ pub enum LessonAction {
     OpenReview,
     /// Opens today's challenge.
     OpenDaily,
-    /// Opens the table of result codes, with this pasted text if any.
-    ShowResults(Option<String>),
     /// Copies a link that checks the open challenge's code.
     CopyResultLink,
 }
@@ -314,4 +301,12 @@ pub enum LoadState<T> {
     Here(Rc<T>),
     /// Failed, with the reason.
     Failed(String),
+}
+
+impl<T> LoadState<T> {
+    /// Parses a file that has arrived, or keeps the reason why it hasn't.
+    pub(crate) fn read(text: Result<String, String>, parse: fn(&str) -> Result<T, String>) -> LoadState<T> {
+        text.and_then(|text| parse(&text))
+            .map_or_else(LoadState::Failed, |here| LoadState::Here(Rc::new(here)))
+    }
 }

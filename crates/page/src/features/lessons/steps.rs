@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::base::direction::Direction;
 use crate::features::branches::state::{BranchAction, UndoStep};
-use crate::features::lessons::course::{Achievement, Course, VERIFY_FRAGMENT};
+use crate::features::lessons::course::{Achievement, Course};
 use crate::features::lessons::data;
 use crate::features::lessons::link::Link;
 use crate::features::lessons::own_run::{adopt_run, mark_stop};
@@ -17,6 +17,7 @@ use crate::features::lessons::sync::has_left_script;
 use crate::features::lessons::{
     answers, attempt, consequence, evidence, homework, options, show, slide, subject,
 };
+use crate::features::result_codes::state::VERIFY_FRAGMENT;
 use crate::features::runs::autosave;
 use crate::features::story::notes;
 use crate::lesson::data::{Lesson, Part, Sheet};
@@ -134,8 +135,7 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         | LessonAction::CloseAside
         | LessonAction::Retry
         | LessonAction::OpenReview
-        | LessonAction::OpenDaily
-        | LessonAction::ShowResults(_) => Sequel::Nothing,
+        | LessonAction::OpenDaily => Sequel::Nothing,
     };
     let replaces_run = matches!(sequel, Sequel::Play | Sequel::Show);
     if replaces_run {
@@ -208,6 +208,15 @@ pub fn has_more(lesson_state: &LessonState) -> bool {
         false => {
             lesson_state.lesson.as_ref().is_some_and(|lesson| lesson_state.at.step + 1 < lesson.steps.len())
         }
+    }
+}
+
+/// Records whether the lesson is an item of a lecture, and whether it is the last item of a plan.
+pub(crate) fn set_place_in_lecture(lesson: &mut Rc<LessonState>, is_item: bool, ends_plan: bool) {
+    if (lesson.is_in_lecture, lesson.ends_plan) != (is_item, ends_plan) {
+        let lesson = Rc::make_mut(lesson);
+        lesson.is_in_lecture = is_item;
+        lesson.ends_plan = ends_plan;
     }
 }
 
@@ -309,6 +318,23 @@ pub fn pending_file(lesson: &LessonState) -> Option<String> {
         (Some(Part::Challenge(id)), None) => Some(Link::challenge(id).file),
         (Some(_), _) | (_, Some(_)) => None,
         (None, None) => Some(lesson.link.file.clone()),
+    }
+}
+
+/// Forgets the lesson's error, and returns the file to request again.
+pub(crate) fn retry(lesson: &mut LessonState) -> Option<String> {
+    lesson.error = None;
+    pending_file(lesson)
+}
+
+/// Returns the tab of the library that lists the open lesson; `None` if leaving the lesson opens no list.
+pub(crate) fn find_list(lesson: &LessonState, is_presenting: bool) -> Option<LibraryTab> {
+    if lesson.is_review {
+        Some(LibraryTab::Practice)
+    } else if lesson.link.to_challenge().is_some() {
+        Some(LibraryTab::Challenges)
+    } else {
+        (lesson.puzzle.is_none() && !is_presenting).then_some(LibraryTab::Lessons)
     }
 }
 

@@ -159,7 +159,7 @@ pub fn are_told(page: &RunPage) -> bool {
 /// Returns whether the open branch is what the lecture's current item plays, and has only automatic stops.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn is_item_without_captions(page: &RunPage) -> bool {
-    let run_name = page.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
+    let run_name = page.lecture.cursor().and_then(|cursor| cursor.item.run_name());
     run_name == Some(page.run.name.as_str()) && !exist(page.run) && find_story(page.run).is_none()
 }
 

@@ -230,8 +230,7 @@ fn describe_lesson_action(action: &LessonAction) -> (Need, &'static [Lock]) {
         | LessonAction::CloseAside
         | LessonAction::Retry
         | LessonAction::OpenReview
-        | LessonAction::OpenDaily
-        | LessonAction::ShowResults(_) => (Need::Nothing, &[]),
+        | LessonAction::OpenDaily => (Need::Nothing, &[]),
     }
 }
 

@@ -1,7 +1,6 @@
 //! Deletes runs in a way that can be undone. `features/runs/storage/deleted.rs` keeps them meanwhile.
 
 use crate::features::branches::undo::find_position;
-use crate::features::lecture::item::LectureEdit;
 use crate::features::runs::NewPace;
 use crate::features::runs::pending::{DeletedRun, Reopening, Request};
 use crate::features::runs::saved_run;
@@ -17,9 +16,9 @@ use crate::shell::saving::schedule_save;
 use crate::words::language::phrase;
 
 pub fn delete(model: &mut Model, name: String) {
-    let is_listed = model.visitor.lecture.items.iter().any(|item| item.run_name() == Some(&name));
+    let is_listed = model.visitor.lecture.has_run(&name);
     let was_open = model.page().run_name() == Some(&name);
-    LectureEdit::RemoveRun(name.clone()).apply(&mut model.visitor.lecture.items);
+    model.visitor.lecture.remove_run(&name);
     close_without_saving(model, &name);
     model.place.screen.status = match is_listed {
         true => phrase!("runs.deleted.listed", name = show_name(&name)).to_string(),

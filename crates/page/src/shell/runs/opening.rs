@@ -4,6 +4,7 @@ use crate::examples::EXAMPLES;
 use crate::features::branches::notes::open_story;
 use crate::features::commands::console::line::LineContent;
 use crate::features::lecture::state::Arrival;
+use crate::features::lessons::course::progress_file;
 use crate::features::lessons::subject;
 use crate::features::runs::NewPace;
 use crate::features::runs::file_kind::FileKind;
@@ -15,7 +16,7 @@ use crate::features::script::link;
 use crate::features::script::state::{ScriptDraft, ScriptRunner};
 use crate::features::story::notes;
 use crate::model::action::Action;
-use crate::model::activity::Role;
+use crate::model::activity::{Role, Story};
 use crate::model::context::Context;
 use crate::model::layout::LibraryTab;
 use crate::model::notice::Notice;
@@ -24,8 +25,7 @@ use crate::model::screen::Dialog;
 use crate::recording::ReadError;
 use crate::recording::saved::{LoadError, SavedRun};
 use crate::script::{Script, parse_lines};
-use crate::shell::course::progress_file;
-use crate::shell::lecture::playing;
+use crate::shell::lecture;
 use crate::shell::model::Model;
 use crate::shell::runs::open_free_play;
 use crate::shell::saving::{may_leave, schedule_save};
@@ -64,7 +64,12 @@ pub(crate) fn leave_abandoned_what_if(run: &mut Run, role: &mut Role, cx: &mut C
 /// Starts a new run from a script, such as an example's. Without a name, the script comes from the form for a new run.
 pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
     let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
-        Some(example) => scenarios::open_situation(model, example, &name.unwrap_or_else(|| example.title())),
+        Some(example) => scenarios::open_story(
+            model,
+            Story::Situation(example),
+            example.script,
+            &name.unwrap_or_else(|| example.title()),
+        ),
         None => open_script(model, name, script).unwrap_or_else(|why| {
             model.place.screen.status = phrase!("open.cannot_begin", why = why).to_string();
             false
@@ -104,9 +109,11 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
 
 /// Opens a text that was read from storage or a file: a run, a link, a lesson or a backup.
 pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
-    let arrival = model.place.lecture.fetching.take();
+    let arrival = model.place.lecture.take_awaited();
     match text.as_deref().map(|text| FileKind::parse(name, text)) {
-        Ok(FileKind::Backup) => return progress_file::import(model, &text),
+        Ok(FileKind::Backup) => {
+            return model.with_course(|course, cx| progress_file::import(course, cx, &text));
+        }
         Ok(FileKind::Lesson(files)) => return sharing::open_own_lesson(model, files),
         Ok(FileKind::Link(link)) => return sharing::open(model, link),
         Ok(FileKind::Run) | Err(_) => {}
@@ -125,7 +132,7 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
     if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept, arrival.clone())) {
         // The next press of the clicker goes on after the run that can't be opened.
         if let Some(arrival) = arrival.filter(|arrival| !arrival.is_start) {
-            model.place.lecture.cursor = Some(arrival.cursor);
+            model.place.lecture.set_cursor(Some(arrival.cursor));
         }
         let (why, wrong_lines) = why.split_at(why.find('\n').unwrap_or(why.len()));
         let why = why.trim_end_matches(['.', '?']);
@@ -193,7 +200,7 @@ fn open_text(
             script::open_story_at_end(run, role, cx);
         }
     });
-    arrival.into_iter().for_each(|arrival| playing::arrive(model, arrival, previous));
+    arrival.into_iter().for_each(|arrival| lecture::arrive(model, arrival, previous));
     schedule_save(model);
     Ok(())
 }

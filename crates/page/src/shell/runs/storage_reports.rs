@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use crate::features::commands::console::line::LineContent;
-use crate::features::lessons::course::Course;
-use crate::features::lessons::progress::Progress;
+use crate::features::lecture::{editing, playing};
+use crate::features::lessons::attempt;
+use crate::features::lessons::course::{progress_file, students};
 use crate::features::runs::autosave;
 use crate::features::runs::pending::StorageReport;
 use crate::features::runs::state::show_name;
@@ -13,10 +14,9 @@ use crate::model::action::{Action, OpenAction};
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::page::{Page, RunPage};
-use crate::shell::course::{hand_in, progress_file};
-use crate::shell::lecture::playing;
 use crate::shell::model::Model;
 use crate::shell::runs::{deleting, set_save_error};
+use crate::shell::update::finish;
 use crate::shell::{self, saving};
 use crate::words::language::{Slot, phrase};
 
@@ -26,24 +26,32 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
     match msg {
         StorageReport::Listed { runs, lecture, students, is_available } => {
             if students.current != model.visitor.course.student_id {
-                hand_in::switch_student(model, students.current, &students.progress);
+                // Nothing of the earlier student's work stays on screen.
+                model.with_run(attempt::keep_open);
+                model.with_course(|course, cx| {
+                    students::switch(course, cx, students.current, &students.progress)
+                });
+                model.visit.forget_steps();
+                model.with_run(attempt::hand_over);
+                finish(model, None);
             }
             if students.others != model.visitor.course.other_students {
                 Rc::make_mut(&mut model.visitor.course).other_students = students.others;
             }
             model.visitor.saved_runs.all = runs;
             model.place.lecture.replace_items(&mut model.visitor.lecture, lecture);
-            model.visitor.lecture.is_requested = true;
             saving::claim_if_listed(model);
-            playing::sync(model);
+            if playing::needs_sync(&model.page()) {
+                shell::lecture::sync(model);
+            }
             let has_lesson = model.page().lesson().is_some_and(|open| open.lesson.is_some());
-            adopt_progress(&mut model.visitor.course, has_lesson, &students.progress);
+            progress_file::adopt(&mut model.visitor.course, has_lesson, &students.progress);
             saving::give_up_taken_name(model);
             let error = model.page().with_run().and_then(|page| describe_error(&page, is_available));
             model.place.activity.run_mut().into_iter().for_each(|run| set_save_error(run, error.clone()));
         }
         StorageReport::StudentRefused => {
-            progress_file::report(model, phrase!("students.refused").to_string())
+            progress_file::report(&mut model.place.screen, phrase!("students.refused").to_string())
         }
         StorageReport::Moved(name) => {
             let run = model.place.activity.run_mut()?;
@@ -59,7 +67,9 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
             model.place.screen.status = status;
         }
         StorageReport::LectureSaved { names, presents } => {
-            shell::lecture::keep_received(model, &names, presents)
+            let first =
+                model.with_lecture(|lecture, own, cx| editing::keep_received(lecture, own, cx, &names));
+            shell::lecture::go(model, playing::find_start(&model.page(), first.filter(|_| presents)?));
         }
         StorageReport::SavedByCopy { pending, seen } => {
             model.services.pending = *pending;
@@ -85,24 +95,27 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
         }
         StorageReport::BackupWritten(Ok(text)) => {
             model.effects.push(Effect::Download { name: backup::FILE_NAME.into(), text });
-            progress_file::report(model, phrase!("backup.saved").to_string());
+            progress_file::report(&mut model.place.screen, phrase!("backup.saved").to_string());
         }
         StorageReport::BackupWritten(Err(why)) => {
-            progress_file::report(model, phrase!("storage.failed", why = why).to_string());
+            progress_file::report(&mut model.place.screen, phrase!("storage.failed", why = why).to_string());
         }
         StorageReport::BackupMerged { added: None, .. } => {
-            progress_file::report(model, phrase!("playlist.no_room").to_string());
+            progress_file::report(&mut model.place.screen, phrase!("playlist.no_room").to_string());
         }
         StorageReport::BackupMerged { added: Some(n), has_runs, has_lecture, has_progress } => {
             // A backup with several students can give the current one a name.
-            hand_in::reload_student(model);
+            model.effects.extend(students::reload(&model.visitor.course));
             let parts = [
                 (has_runs || !(has_lecture || has_progress)).then(|| phrase!("backup.part.runs", n = n)),
                 has_lecture.then(|| phrase!("backup.part.lecture")),
                 has_progress.then(|| phrase!("backup.part.progress")),
             ];
             let parts = Slot::list(parts.iter().flatten().map(ToString::to_string));
-            progress_file::report(model, phrase!("backup.imported", parts = parts).to_string());
+            progress_file::report(
+                &mut model.place.screen,
+                phrase!("backup.imported", parts = parts).to_string(),
+            );
         }
     }
     None
@@ -115,21 +128,6 @@ fn continue_as_saved_run(model: &mut Model, name: String) {
     model.place.screen.notice.take_if(|notice| *notice == autosave::announce_set_aside(&name));
     model.place.screen.status = phrase!("message.open", run = show_name(&name)).to_string();
     run.name = name;
-}
-
-/// Adds what other tabs have stored to the course's progress.
-fn adopt_progress(course: &mut Rc<Course>, has_lesson: bool, stored: &str) {
-    let own = course.course_progress.as_ref().unwrap_or(&course.progress);
-    let mut all = Progress::read(stored);
-    // An open lesson saves its step whenever the progress names another, so two tabs would take turns forever.
-    let left_at = all.left_at().filter(|_| !has_lesson);
-    let left_at = left_at.map(|(lesson, step)| (lesson.to_owned(), step.to_owned()));
-    all.merge_later(&own.write());
-    left_at.iter().for_each(|(lesson, step)| all.leave_at(lesson, step));
-    if all != *own {
-        let course = Rc::make_mut(course);
-        *course.course_progress.as_mut().unwrap_or(&mut course.progress) = all;
-    }
 }
 
 /// Says why the open run isn't saved; `None` if it is, or needn't be.

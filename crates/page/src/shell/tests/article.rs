@@ -2,7 +2,7 @@
 
 use super::assignment::notice;
 use super::*;
-use crate::features::article::ArticleMsg;
+use crate::features::article::state::ArticleMsg;
 use crate::model::action::Action;
 use crate::model::input::Input;
 use crate::page_fixture;
@@ -21,9 +21,9 @@ fn script(text: &str) -> Model {
 
 /// Runs lines for the article, and returns the reply.
 fn request(model: &mut Model, lines: &str) -> String {
-    model.surface.article.outbox.clear();
+    model.surface.article.take_messages();
     update(model, Input::Article(ArticleMsg::Run(7, lines.into())));
-    model.surface.article.outbox.remove(0)
+    model.surface.article.take_messages().remove(0)
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn a_script_plays_from_its_beginning_and_reports_its_leader_and_answers() {
         r#"{"detail":{"leader":"S1","term":1},"raftarium":"leader"}"#,
         r#"{"detail":{"client":"c1","command":"SET x 1","reply":"OK"},"raftarium":"answer"}"#,
     ];
-    assert_eq!(model.surface.article.outbox, expected);
+    assert_eq!(model.surface.article.take_messages(), expected);
 }
 
 #[test]
@@ -83,12 +83,12 @@ fn the_clicker_goes_on_to_the_article_when_no_note_is_left() {
     let mut model = script("run 1s\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s");
     model.run_mut().timeline.playback_mut().reduced_motion = true;
     let mut passed_on = |msg: Action| {
-        model.surface.article.outbox.clear();
+        model.surface.article.take_messages();
         update(&mut model, msg);
         model
             .surface
             .article
-            .outbox
+            .take_messages()
             .iter()
             .find_map(|it| Some(it.split_once(r#""key":""#)?.1.split('"').next()?.to_owned()))
     };

@@ -393,8 +393,8 @@ fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
 fn a_new_branch_does_not_take_a_deleted_ones_place_in_the_lecture() {
     let (mut model, _) = model_with_two_branches();
     let compare = |name: &str, change: &str| Item { change: change.into(), ..Item::of_run(name) };
-    model.visitor.lecture.items =
-        vec![compare(&model.run().name, "branches 0 1"), compare("other", "branches 0 2")];
+    let items = vec![compare(&model.run().name, "branches 0 1"), compare("other", "branches 0 2")];
+    model.place.lecture.replace_items(&mut model.visitor.lecture, items);
     let (_, forked_at) = model.run().branches.get(1).unwrap().left.unwrap();
     fork(&mut model, BranchAction::Open(0));
     fork(&mut model, BranchAction::Delete(1));

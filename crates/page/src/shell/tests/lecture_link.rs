@@ -39,10 +39,10 @@ fn a_link_and_a_file_offer_the_runs_with_their_names_in_their_order() {
         let mut model = new_model();
         update(&mut model, msg);
         assert_eq!(
-            (&model.place.lecture.received.as_ref().unwrap().runs, model.place.screen.library_tab()),
+            (&model.place.lecture.received().unwrap().runs, model.place.screen.library_tab()),
             (&two_runs(), Some(LibraryTab::Runs))
         );
-        assert!(model.visitor.lecture.items.is_empty() && statements(&model).is_empty());
+        assert!(model.visitor.lecture.items().is_empty() && statements(&model).is_empty());
     }
 }
 
@@ -77,7 +77,7 @@ fn a_damaged_or_oversized_playlist_is_refused_with_its_cause() {
         update(&mut model, Msg::linked(text));
         let notice = model.place.screen.notice.map(|notice| notice.text).unwrap_or_default();
         assert!(notice.contains(cause), "{cause}: {notice}");
-        assert_eq!((model.place.lecture.received, model.place.screen.dialog), (None, None));
+        assert_eq!((model.place.lecture.received(), model.place.screen.dialog), (None, None));
     }
 }
 

@@ -317,5 +317,5 @@ fn the_tools_for_teaching_are_found_by_their_names() {
         run_first_match(&mut model, typed);
         assert_eq!(model.place.screen.library_tab(), Some(library_tab), "{typed}");
     }
-    assert!(model.place.screen.shows_homework_form && model.visitor.course.results.is_none());
+    assert!(model.place.screen.shows_homework_form && model.visitor.marking.results().is_none());
 }

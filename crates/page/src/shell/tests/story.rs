@@ -164,7 +164,7 @@ fn the_clicker_goes_through_the_playlist_in_both_directions() {
     assert_eq!(presses.map(send).join(" "), "B1 B1 B2 B3 A1 B3 A1 A2 A3 A3");
     update(&mut model, RunsAction::Name("C".into()));
     update(&mut model, RunsAction::Delete("B".into()));
-    assert!(model.visitor.lecture.items == [Item::of_run("C")] && model.surface.is_presenting);
+    assert!(model.visitor.lecture.items() == [Item::of_run("C")] && model.surface.is_presenting);
 }
 
 #[test]

@@ -12,9 +12,10 @@ use std::cmp::Ordering;
 
 use crate::features::be_a_server::state::Source;
 use crate::features::figure_2;
-use crate::features::lessons::course::VERIFY_FRAGMENT;
+use crate::features::lessons::course::loading::LESSONS_FRAGMENT;
 use crate::features::lessons::homework;
 use crate::features::real_servers;
+use crate::features::result_codes::state::VERIFY_FRAGMENT;
 use crate::features::screen::layers::{self, Layer};
 use crate::features::share::assignment::append_locks;
 use crate::model::activity::{HistoryChange, HistoryEntry, Move, Role, Story};
@@ -23,7 +24,6 @@ use crate::model::page::{ActivityRef, Page};
 use crate::model::route::{Route, Target};
 use crate::model::screen::Dialog;
 use crate::model::visit::AddressBar;
-use crate::shell::course::opening::LESSONS_FRAGMENT;
 use crate::shell::model::Model;
 use crate::shell::sharing;
 
@@ -31,7 +31,7 @@ use crate::shell::sharing;
 pub fn derive(page: &Page) -> String {
     let is_own = page.is_own() && page.services.drafts.is_none() && page.visit.here.link.is_empty();
     match page.screen.library_tab() {
-        Some(LibraryTab::Teaching) if page.visitor.course.results.is_some() => VERIFY_FRAGMENT.into(),
+        Some(LibraryTab::Teaching) if page.visitor.marking.results().is_some() => VERIFY_FRAGMENT.into(),
         Some(LibraryTab::Figure2(marked)) => append_locks(&figure_2::fragment(marked), page.visitor.locks),
         Some(LibraryTab::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, page.visitor.locks),
         _ => of_place(page),

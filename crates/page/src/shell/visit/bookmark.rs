@@ -10,7 +10,10 @@ use crate::features::branches::state::BranchAction;
 use crate::features::compare;
 use crate::features::figure_2;
 use crate::features::history;
+use crate::features::lessons::course::review;
 use crate::features::log_editor;
+use crate::features::result_codes;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::loading;
 use crate::features::runs::state::{TextHash, hash_text};
 use crate::features::runs::{autosave, saved_run};
@@ -29,11 +32,10 @@ use crate::model::run::Run;
 use crate::model::visit::PlaceInfo;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
-use crate::shell::course::{results, review};
 use crate::shell::live::watching;
 use crate::shell::model::Model;
 use crate::shell::visit::{address, named_run};
-use crate::shell::{exercises, saving, sharing};
+use crate::shell::{self, saving, sharing};
 use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::story::turning::stops::moment_of;
 use crate::timeline::playback::Pause;
@@ -52,7 +54,7 @@ pub(super) fn write(page: &Page) -> Bookmark {
         address: find_whole_address(page),
         link: here.link.clone(),
         is_in_lecture: page.lecture.is_on(),
-        lecture: page.lecture.cursor.clone().map(Into::into),
+        lecture: page.lecture.cursor().cloned().map(Into::into),
         is_presenting: page.surface.is_presenting,
         is_covered: address::count_covers(page) > 0,
         figure_2: figure_2::find_open_row(page.screen.library_tab()).map(String::from),
@@ -197,14 +199,19 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
         Some(stored) => model.with_run(|_, role, _| *role = stored),
         None => open_address(model, bookmark),
     }
-    model.place.lecture.cursor =
-        bookmark.lecture.clone().map(Into::into).or(model.place.lecture.cursor.take());
+    if let Some(cursor) = bookmark.lecture.clone() {
+        model.place.lecture.set_cursor(Some(cursor.into()));
+    }
     let Bookmark { id, came_from, .. } = **bookmark;
     model.visit.here = PlaceInfo { id, came_from, link: bookmark.link.clone(), ..PlaceInfo::default() };
     let is_lesson = model.page().lesson().is_some();
     if is_lesson {
         model.visit.here.pending = Some(bookmark.clone());
-        bookmark.step.iter().filter_map(|step| step.review_variant).for_each(|it| review::expect(model, it));
+        if let Some(variant) = bookmark.step.as_ref().and_then(|step| step.review_variant)
+            && model.place.activity.lesson_mut().is_some_and(|open| review::expect(open, variant))
+        {
+            model.with_course(review::load_missed);
+        }
     } else if stored_role.is_some() {
         open_run(model, bookmark);
         model.with_run(|run, role, cx| restore_screen(run, role, cx, bookmark));
@@ -212,10 +219,10 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
         model.visit.here.pending = Some(bookmark.clone());
     }
     if let Some(text) = &bookmark.result_codes {
-        results::restore_from_bookmark(model, text, bookmark);
+        model.with_marking(|marking, cx| result_codes::restore_from_bookmark(marking, cx, text, bookmark));
     }
-    if bookmark.shows_result_codes && model.visitor.course.results.is_some() && !is_lesson {
-        results::show(model, None);
+    if bookmark.shows_result_codes && model.visitor.marking.results().is_some() && !is_lesson {
+        shell::lessons::update_marks(model, MarksAction::Show(None));
     }
 }
 
@@ -224,10 +231,10 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) {
     let visit = take(&mut model.visit);
     sharing::open(model, &bookmark.address);
     if let Some(puzzle) = &bookmark.puzzle {
-        exercises::with_puzzle(model, |open, cx| puzzles::restore(open, cx, puzzle));
+        model.with_puzzle(|open, cx| puzzles::restore(open, cx, puzzle));
     }
     if let Some(state) = bookmark.round.clone() {
-        exercises::with_round(model, |round, cx| {
+        model.with_round(|round, cx| {
             round.state = state.into();
             round.sync(&cx.visitor.course);
         });
@@ -303,7 +310,9 @@ pub(super) fn finish(model: &mut Model) {
     let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
         return;
     };
-    review::resume(model);
+    if let Some(open) = model.page().lesson().cloned() {
+        review::resume(&mut model.visitor.course, &open);
+    }
     model.with_lesson(|lesson_state, run, cx| lessons::bookmark::restore(lesson_state, run, cx, step));
     if step.is_away && bookmark.is_saved {
         open_run(model, &bookmark);

@@ -25,7 +25,7 @@ pub(super) fn restore(model: &mut Model, text: &str) {
         return;
     }
     if let Some(example) = first.situation.as_deref().and_then(situations::find_situation) {
-        scenarios::open_situation(model, example, &example.title());
+        scenarios::open_story(model, Story::Situation(example), example.script, &example.title());
     }
     model.with_run(|run, role, cx| restore_stop(run, role, cx, first));
 }

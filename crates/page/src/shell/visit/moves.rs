@@ -9,12 +9,12 @@ use crate::features::runs::state::{ClosedRun, RunsAction};
 use crate::features::story::notes;
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId, Role, Story};
+use crate::model::context::Request;
 use crate::model::layout::LibraryTab;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::model::visit::{Place, PlaceInfo, Snapshot, Visit};
-use crate::shell::course::loading;
 use crate::shell::model::Model;
 use crate::shell::saving;
 use crate::shell::visit::{bookmark, named_run};
@@ -100,7 +100,7 @@ fn open_fresh(model: &mut Model, mut activity: Activity) {
         run.name = model.visitor.saved_runs.new_name(model.place.activity.run().map(|open| &*open.name));
     }
     let mut fresh = Place::new(activity);
-    fresh.lecture.cursor = model.place.lecture.cursor.clone().filter(|_| is_part_of_item || is_detour);
+    fresh.lecture.set_cursor(model.place.lecture.cursor().cloned().filter(|_| is_part_of_item || is_detour));
     model.visit.latest_id = model.visit.next_place();
     let left = take_snapshot(model);
     exchange(model, left, PlaceInfo { id: model.visit.latest_id, came_from, ..PlaceInfo::default() }, fresh);
@@ -153,7 +153,7 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
             // The file that the lesson was waiting for may have arrived meanwhile, and was then ignored.
             let lesson = model.page().lesson().filter(|lesson| lesson.error.is_none());
             if let Some(file) = lesson.and_then(|lesson| steps::pending_file(lesson)) {
-                loading::fetch(model, &file);
+                model.with_context(|cx| cx.request(Request::Fetch(file)));
             }
         }
         None => {

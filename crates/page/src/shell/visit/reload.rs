@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use crate::features::result_codes;
 use crate::features::runs::pending::UnsavedRun;
 use crate::features::runs::{saved_run, storage};
 use crate::model::activity::HistoryEntry;
@@ -11,7 +12,6 @@ use crate::model::page::Page;
 use crate::model::visit::Snapshot;
 use crate::recording::link::locks::Locks;
 use crate::script::conversion::Conversion;
-use crate::shell::course::results;
 use crate::shell::model::Model;
 use crate::shell::visit::moves::MAX_LEFT_PLACES;
 use crate::shell::visit::{bookmark, first_bookmark, named_run};
@@ -42,8 +42,11 @@ pub struct TabMemory {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn write(page: &Page) -> Option<String> {
     let course = &page.visitor.course;
-    let marks =
-        course.find_results().map(|it| results::store(it, course.results.is_some())).unwrap_or_default();
+    let marking = &page.visitor.marking;
+    let marks = marking
+        .find_results()
+        .map(|it| result_codes::store(it, marking.results().is_some()))
+        .unwrap_or_default();
     let has_only_watched =
         page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty();
     if !page.surface.uses_storage() || has_only_watched && course.attempts.is_empty() && marks.is_empty() {
@@ -126,7 +129,7 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     let position = places.iter().position(|place| memory.entry.is_some_and(|entry| entry.place == place.id));
     let position = position.filter(|position| position + 1 < places.len() || memory.has_same_address);
     if model.surface.uses_storage() {
-        results::restore(model, &marks, position.is_some());
+        model.with_marking(|marking, cx| result_codes::restore(marking, cx, &marks, position.is_some()));
     }
     let Some((position, entry)) = position.zip(memory.entry) else { return false };
     if language.is_some_and(|name| name != phrase!("language.name").text()) {

@@ -24,7 +24,7 @@ const OPEN_EDITOR: Action = Action::Page(PageAction::OpenLibrary(LibraryTab::Run
 pub fn offer_to_add(page: &Page) -> Option<Control<Action>> {
     let item =
         items::find_shown(page).filter(|_| !page.surface.is_embedded && page.visitor.locks.is_empty())?;
-    Some(match item.find_in(&page.visitor.lecture.items) {
+    Some(match item.find_in(page.visitor.lecture.items()) {
         Some(_) => Control::new(phrase!("lecture.added").text(), OPEN_EDITOR),
         None => Control::new(phrase!("lecture.add").text(), LectureAction::Add(item).into()),
     })

@@ -6,6 +6,7 @@ use crate::features::branches::state::BranchAction;
 use crate::features::lecture::item::Item;
 use crate::features::lecture::state::LectureAction;
 use crate::features::log_editor::state::LogEditorAction;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::runs::storage::Storage;
 use crate::model::action::{Action, OpenAction, PageAction, ToolAction};
@@ -37,7 +38,7 @@ fn a_deleted_run_comes_back_with_its_item_and_its_note() {
         let before = (tab.storage.runs(), tab.storage.get("playlist"));
         delete(&mut tab, "Run 1");
         assert_eq!(tab.model.place.screen.status, "“Run 1” is deleted, and has left your lecture.");
-        assert_eq!((tab.storage.runs().len(), tab.model.visitor.lecture.items.len()), (0, 2));
+        assert_eq!((tab.storage.runs().len(), tab.model.visitor.lecture.items().len()), (0, 2));
         tab.send(undo);
         assert_eq!((tab.storage.runs(), tab.storage.get("playlist")), before);
         assert!(statements(&tab.model).is_empty(), "the open run stays");
@@ -87,7 +88,7 @@ fn a_run_that_comes_back_overwrites_none_that_has_taken_its_name() {
     let runs = tab.storage.runs();
     assert!(runs["Run 1"].contains("kill S4") && runs["Run 1 (2)"].contains("kill S1"), "{runs:?}");
     assert_eq!(
-        tab.model.visitor.lecture.items[1],
+        tab.model.visitor.lecture.items()[1],
         Item { note: "Ask who leads".into(), ..Item::of_run("Run 1 (2)") }
     );
 }
@@ -106,12 +107,12 @@ fn a_run_comes_back_unsaved_if_the_storage_has_filled_up() {
 #[test]
 fn a_removed_item_keeps_its_note_while_its_run_is_deleted() {
     let mut tab = tab_with_a_lecture();
-    let before = tab.model.visitor.lecture.items.clone();
+    let before = tab.model.visitor.lecture.items().to_vec();
     edit_lecture(&mut tab, LectureAction::Remove(Item::of_run("Run 1")));
     delete(&mut tab, "Run 1");
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
     tab.send(UNDO_BUTTON);
-    assert_eq!(tab.model.visitor.lecture.items, before);
+    assert_eq!(tab.model.visitor.lecture.items(), before);
 }
 
 #[test]
@@ -142,12 +143,12 @@ fn pasted_result_codes_outlast_their_tables_closing() {
     let closers = [Action::Lesson(LessonAction::Leave), Action::Page(PageAction::SetHomework)];
     for close in closers {
         let mut tab = Tab::open("");
-        tab.send(LessonAction::ShowResults(Some("Ann: elect-s3.AQ".into())));
+        tab.send(MarksAction::Show(Some("Ann: elect-s3.AQ".into())));
         tab.send(close);
-        assert!(tab.model.visitor.course.results.is_none());
+        assert!(tab.model.visitor.marking.results().is_none());
         tab.click_link(QUESTION);
-        tab.send(LessonAction::ShowResults(None));
-        assert_eq!(&*tab.model.visitor.course.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
+        tab.send(MarksAction::Show(None));
+        assert_eq!(&*tab.model.visitor.marking.results().unwrap().text, "Ann: elect-s3.AQ");
     }
 }
 

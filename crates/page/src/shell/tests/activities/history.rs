@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::result_codes::state::MarksAction;
 use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::panes::Pane;
@@ -122,7 +123,7 @@ fn back_returns_to_the_list_from_which_a_lesson_was_opened() {
 #[test]
 fn back_closes_the_table_of_results_and_forward_opens_it_again() {
     let mut tab = Tab::open("");
-    tab.send(LessonAction::ShowResults(None));
+    tab.send(MarksAction::Show(None));
     let table = tab.model.place.screen.overlay();
     tab.go_back();
     assert_eq!((tab.model.place.screen.overlay(), tab.address()), (None, ""));

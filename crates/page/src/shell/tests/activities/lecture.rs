@@ -8,9 +8,8 @@ use crate::features::branches::state::BranchAction;
 use crate::features::compare::state::{CompareAction, WhatIfAction};
 use crate::features::guide::stops::{self, heading};
 use crate::features::lecture::item::Item;
-use crate::features::lecture::plan;
 use crate::features::lecture::state::LectureAction;
-use crate::features::lecture::{items, link};
+use crate::features::lecture::{items, link, plan, playing};
 use crate::features::lessons::link::Link;
 use crate::features::lessons::presenter::SpeakerNotes;
 use crate::features::lessons::{LessonAction, slide};
@@ -21,7 +20,6 @@ use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
 use crate::model::activity::Role;
 use crate::model::input::Input;
 use crate::model::reply::Reply;
-use crate::shell::lecture::playing;
 use crate::shell::tests::decide::link_to_story;
 
 const SPECIMEN: &str = include_str!("../../../../../../tests/specimens/playlist-2.txt");
@@ -42,7 +40,7 @@ fn present_specimen() -> Tab {
 
 pub(super) fn make_link(tab: &Tab) -> String {
     let load_run = |name: &str| load_latest(&*tab.storage, &tab.model.services.pending.runs, name);
-    link::encode(&load_run, &tab.model.visitor.lecture.items, tab.model.visitor.wants_paper_words).unwrap()
+    link::encode(&load_run, tab.model.visitor.lecture.items(), tab.model.visitor.wants_paper_words).unwrap()
 }
 
 pub(super) fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(&Tab) -> bool) {
@@ -52,13 +50,16 @@ pub(super) fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(
             return;
         }
     }
-    panic!("{direction:?} is stuck at {:?}", tab.model.place.lecture.cursor);
+    panic!("{direction:?} is stuck at {:?}", tab.model.place.lecture.cursor());
 }
 
 #[track_caller]
 fn assert_presents(tab: &Tab, position: usize) {
     let model = &tab.model;
-    assert_eq!(items::find_shown(&model.page()).unwrap().key(), model.visitor.lecture.items[position].key());
+    assert_eq!(
+        items::find_shown(&model.page()).unwrap().key(),
+        model.visitor.lecture.items()[position].key()
+    );
     let heading = heading::of(&model.page()).unwrap();
     assert!(heading.stops.title.starts_with(&format!("Lecture · {} of", position + 1)), "{heading:?}");
     assert_eq!(heading.items.iter().position(|item| item.is_current), Some(position));
@@ -126,20 +127,20 @@ fn the_browsers_back_leaves_the_lecture_after_a_played_mistake() {
 #[test]
 fn undo_restores_items_and_notes_despite_a_new_name_and_another_tab() {
     let mut tab = present_specimen();
-    let mut expected = tab.model.visitor.lecture.items.clone();
+    let mut expected = tab.model.visitor.lecture.items().to_vec();
     edit_lecture(&mut tab, LectureAction::Remove(expected[5].clone()));
     edit_lecture(&mut tab, LectureAction::Present(4));
     edit_lecture(&mut tab, LectureAction::Tick(expected[4].clone()));
     edit_lecture(&mut tab, LectureAction::RemoveUnticked);
     tab.send(RunsAction::Name("Signal".into()));
-    assert_eq!(tab.model.visitor.lecture.items, [Item::of_run("Signal")]);
+    assert_eq!(tab.model.visitor.lecture.items(), [Item::of_run("Signal")]);
     expected[4..6].iter_mut().for_each(|item| item.subject = Item::of_run("Signal").subject);
     expected.push(Item::of_address("#puzzle=9"));
     edit_lecture(&mut tab.open_beside(), LectureAction::Add(Item::of_address("#puzzle=9")));
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
     tab.reload();
-    assert_eq!(tab.model.visitor.lecture.items, expected);
+    assert_eq!(tab.model.visitor.lecture.items(), expected);
 }
 
 #[test]
@@ -147,7 +148,7 @@ fn an_unanswered_question_about_a_plan_hides_no_lecture_that_arrives() {
     let mut tab = present_specimen();
     edit_lecture(&mut tab, LectureAction::CopyPlan(45));
     tab.click_link(&make_link(&tab));
-    assert!(tab.model.place.lecture.received.is_some() && tab.model.place.lecture.replacement.is_none());
+    assert!(tab.model.place.lecture.received().is_some() && tab.model.place.lecture.replacement().is_none());
 }
 
 #[test]
@@ -215,7 +216,7 @@ fn two_compared_branches_are_an_item_whichever_branch_is_open() {
 #[test]
 fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
     let first = present_specimen();
-    let sent = &first.model.visitor.lecture.items;
+    let sent = first.model.visitor.lecture.items();
     assert!(
         SpeakerNotes::of(&first.model.page())
             .notes
@@ -231,8 +232,8 @@ fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
     edit_lecture(&mut second, LectureAction::Add(Item { note: "Mine".into(), ..sent[0].clone() }));
     present(&mut second, &make_link(&first));
     assert_presents(&second, 1);
-    assert_eq!(second.model.visitor.lecture.items[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
-    assert_eq!(second.model.visitor.lecture.items[2..], sent[1..]);
+    assert_eq!(second.model.visitor.lecture.items()[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
+    assert_eq!(second.model.visitor.lecture.items()[2..], sent[1..]);
     assert_eq!(second.model.visitor.wants_paper_words, Some(true));
 }
 
@@ -247,9 +248,9 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
     for outcome in ["2 items have joined", "already had all"] {
         hall.click_link(&make_link(&author));
         edit_lecture(&mut hall, LectureAction::Keep { presents: false });
-        assert!(hall.model.place.lecture.status.contains(outcome), "{}", hall.model.place.lecture.status);
+        assert!(hall.model.place.lecture.status().contains(outcome), "{}", hall.model.place.lecture.status());
     }
-    let old = hall.model.visitor.lecture.items.clone();
+    let old = hall.model.visitor.lecture.items().to_vec();
 
     let corrected = Item { note: "Right".into(), ..scenario };
     edit_lecture(&mut author, LectureAction::Annotate(corrected.clone()));
@@ -258,7 +259,7 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
     author.model.visitor.wants_paper_words = Some(true);
     hall.click_link(&make_link(&author));
     edit_lecture(&mut hall, LectureAction::Replace);
-    assert_eq!(hall.model.visitor.lecture.items, [corrected, Item::of_run("Run 1 (2)")]);
+    assert_eq!(hall.model.visitor.lecture.items(), [corrected, Item::of_run("Run 1 (2)")]);
     assert_eq!(hall.storage.get("playlist").unwrap().lines().count(), 2);
     assert_eq!(hall.model.visitor.wants_paper_words, Some(true));
 
@@ -267,11 +268,11 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
     edit_lecture(&mut hall, LectureAction::UndoRemoval);
     assert_eq!(hall.model.visitor.wants_paper_words, Some(false));
     hall.reload();
-    assert_eq!(hall.model.visitor.lecture.items, old);
+    assert_eq!(hall.model.visitor.lecture.items(), old);
 
     hall.click_link(&make_link(&author));
     edit_lecture(&mut hall, LectureAction::Keep { presents: false });
-    assert_eq!(hall.model.place.lecture.status, "1 item has joined your lecture.");
+    assert_eq!(hall.model.place.lecture.status(), "1 item has joined your lecture.");
 }
 
 #[test]
@@ -281,10 +282,10 @@ fn undoing_a_replacement_keeps_the_notes_that_were_typed_since() {
     edit_lecture(&mut tab, LectureAction::Add(own.clone()));
     edit_lecture(&mut tab, LectureAction::CopyPlan(45));
     edit_lecture(&mut tab, LectureAction::Replace);
-    let annotated = Item { note: "Ask first".into(), ..tab.model.visitor.lecture.items[1].clone() };
+    let annotated = Item { note: "Ask first".into(), ..tab.model.visitor.lecture.items()[1].clone() };
     edit_lecture(&mut tab.open_beside(), LectureAction::Annotate(annotated.clone()));
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
-    assert_eq!(tab.model.visitor.lecture.items, [own, annotated]);
+    assert_eq!(tab.model.visitor.lecture.items(), [own, annotated]);
 }
 
 #[test]
@@ -324,13 +325,13 @@ fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
             tab.model
                 .visitor
                 .lecture
-                .items
+                .items()
                 .iter()
                 .map(Item::key)
                 .eq(plan::list_items(minutes).iter().map(Item::key))
         );
     }
-    let all = tab.model.visitor.lecture.items.clone();
+    let all = tab.model.visitor.lecture.items().to_vec();
     let noted = Item { note: "Slowly".into(), ..all[7].clone() };
     [7, 1, 3, 1]
         .into_iter()
@@ -339,7 +340,7 @@ fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
     edit_lecture(&mut tab, LectureAction::RemoveUnticked);
     edit_lecture(&mut tab, LectureAction::Move(noted.clone(), Back));
     tab.reload();
-    assert_eq!(tab.model.visitor.lecture.items, [noted, all[3].clone()]);
+    assert_eq!(tab.model.visitor.lecture.items(), [noted, all[3].clone()]);
 }
 
 #[test]
@@ -349,7 +350,7 @@ fn every_situation_can_be_added_and_is_known_by_its_address() {
         tab.send(stops::open_situation(example));
         tab.send(stops::lecture::offer_to_add(&tab.model.page()).unwrap().msg.unwrap());
         assert_eq!(
-            items::describe(&tab.model.page(), &tab.model.visitor.lecture.items[position]),
+            items::describe(&tab.model.page(), &tab.model.visitor.lecture.items()[position]),
             example.title()
         );
     }
@@ -409,7 +410,7 @@ fn the_place_to_resume_follows_a_renamed_run() {
     edit_lecture(&mut tab, LectureAction::AddOpenRun);
     edit_lecture(&mut tab, LectureAction::Present(1));
     tab.send(RunsAction::Name("Second week".into()));
-    assert_eq!(tab.model.visitor.lecture.items[1].run_name(), Some("Second week"));
+    assert_eq!(tab.model.visitor.lecture.items()[1].run_name(), Some("Second week"));
     assert_eq!(find_resumed_position(&tab), Some(1));
 }
 
@@ -423,7 +424,9 @@ fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
     assert!(slide::shows_summary(tab.model.open_lesson()));
     tab.send(Action::GoToStop(Onward));
     assert!(slide::shows_summary(tab.model.open_lesson()), "the clicker doesn't end the presentation");
-    assert!(tab.model.place.screen.notice.as_ref().is_some_and(crate::shell::lecture::playing::is_about_end));
+    assert!(
+        tab.model.place.screen.notice.as_ref().is_some_and(crate::features::lecture::playing::is_about_end)
+    );
     let finish = heading::of(&tab.model.page()).unwrap().stops.next.msg.unwrap();
     tab.send(Action::GoToStop(Back));
     assert!(tab.model.open_lesson().has_ended_plan() && !slide::shows_summary(tab.model.open_lesson()));

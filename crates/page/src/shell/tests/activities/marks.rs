@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use super::*;
-use crate::features::lessons::course::Achievement;
-use crate::features::lessons::state::{HandInAction, LessonAction, LoadState, MarksAction};
+use crate::features::lessons::course::{Achievement, progress_file};
+use crate::features::lessons::state::{HandInAction, LessonAction, LoadState};
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::story::notes;
 use crate::lesson::Passage;
@@ -14,7 +15,6 @@ use crate::model::action::{Action, LeaveAction, OpenAction, PageAction, StoryAct
 use crate::model::activity::PlaceId;
 use crate::model::input::Input;
 use crate::model::layout::LibraryTab;
-use crate::shell::course::progress_file;
 use crate::shell::model::StartupInput;
 use crate::shell::visit::reload::{self, TabMemory};
 
@@ -22,7 +22,7 @@ const CODES: &str = include_str!("../../../../../../tests/specimens/codes.txt");
 
 fn send(tab: &mut Tab, msg: MarksAction) {
     // In the page, the open table asks for the verdicts.
-    while tab.model.visitor.course.results.as_ref().unwrap().is_busy() {
+    while tab.model.visitor.marking.results().unwrap().is_busy() {
         tab.send(Input::JudgeNext);
     }
     tab.send(Action::Marks(msg));
@@ -30,7 +30,7 @@ fn send(tab: &mut Tab, msg: MarksAction) {
 
 fn paste(text: &str) -> Tab {
     let mut tab = Tab::open("");
-    tab.send(LessonAction::ShowResults(Some(text.into())));
+    tab.send(MarksAction::Show(Some(text.into())));
     tab
 }
 
@@ -84,9 +84,9 @@ fn the_ticked_columns_survive_a_reload_and_further_rows_but_not_another_table() 
     send(&mut tab, MarksAction::ToggleColumn("room".into()));
     tab.reload();
     assert_eq!(save_rows(&mut tab).len(), 2);
-    tab.send(LessonAction::ShowResults(Some(format!("{table}\nLi,C,{code}"))));
+    tab.send(MarksAction::Show(Some(format!("{table}\nLi,C,{code}"))));
     assert_eq!(save_rows(&mut tab).len(), 3);
-    tab.send(LessonAction::ShowResults(Some(format!("Name,Email,Code\nLi,a@x,{code}\nLi,b@x,{code}"))));
+    tab.send(MarksAction::Show(Some(format!("Name,Email,Code\nLi,a@x,{code}\nLi,b@x,{code}"))));
     assert_eq!(save_rows(&mut tab).len(), 0);
 }
 
@@ -178,7 +178,7 @@ fn a_link_adds_its_code_to_the_list_even_if_that_is_closed_or_the_page_loads_aga
     let text = reload::write(&tab.model.page()).unwrap();
     let input = StartupInput { fragment: links.next().unwrap(), ..StartupInput::default() };
     let model = Model::start(input, PlaceId::default(), Some(&TabMemory { text, ..TabMemory::default() }));
-    assert_eq!(model.visitor.course.results.as_ref().unwrap().files.len(), 3);
+    assert_eq!(model.visitor.marking.results().unwrap().files.len(), 3);
 }
 
 #[test]
@@ -191,7 +191,9 @@ fn a_reload_keeps_mails_with_large_attachments() {
     );
     let mut tab = paste(&format!("{mail}{HAND_INS}"));
     let rows = save_rows(&mut tab);
-    assert!(rows[0].contains("is damaged") && !tab.model.visitor.course.find_results().unwrap().is_too_large);
+    assert!(
+        rows[0].contains("is damaged") && !tab.model.visitor.marking.find_results().unwrap().is_too_large
+    );
     assert!(reload::write(&tab.model.page()).unwrap().len() < 100_000);
     tab.reload();
     let after = save_rows(&mut tab);
@@ -207,11 +209,11 @@ fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
     let mut tab = paste(&format!("Ann {code}"));
     send(&mut tab, MarksAction::Save);
     assert!(tab.download.contains("\nAnn,1,1,,,line 1,"), "{}", tab.download);
-    let LoadState::Here(sheets) = &mut Rc::make_mut(&mut tab.model.visitor.course).editions else { panic!() };
+    let LoadState::Here(sheets) = tab.model.visitor.marking.editions_mut() else { panic!() };
     let mut today = sheets.iter().find(|sheet| sheet.challenge.id == "elect-s3").unwrap().clone();
     today.challenge.goals = vec![Passage::from("leader S2".to_owned()).try_into().unwrap()];
     Rc::make_mut(sheets).insert(0, today);
-    tab.send(LessonAction::ShowResults(Some(format!("Bo {code}"))));
+    tab.send(MarksAction::Show(Some(format!("Bo {code}"))));
     send(&mut tab, MarksAction::Save);
     assert!(tab.download.contains("\nBo,1,1,,\"A code for “Elect S3” solves an earlier"), "{}", tab.download);
 }
@@ -220,7 +222,7 @@ fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
 fn a_solution_with_captions_has_the_events_that_were_graded() {
     let mut tab = paste(CODES);
     send(&mut tab, MarksAction::Save);
-    let results = tab.model.visitor.course.results.clone().unwrap();
+    let results = tab.model.visitor.marking.results().cloned().unwrap();
     for (position, submission) in results.class.submissions.iter().enumerate() {
         let code = Code::read(submission.code().unwrap()).unwrap();
         let challenge = &results.judgements[position].verdict.as_ref().unwrap().challenge;

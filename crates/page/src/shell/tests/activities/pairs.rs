@@ -3,6 +3,7 @@
 use super::*;
 use crate::features::lessons::place::{AnswerState, SolutionState};
 use crate::features::lessons::show;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::autosave::needs_saving;
 use crate::features::story::Navigator;
 use crate::long_runs::sized;
@@ -190,11 +191,11 @@ fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation
 #[test]
 fn a_reload_keeps_pasted_result_codes_whether_their_table_is_open_or_not() {
     let mut tab = Tab::open("");
-    tab.send(LessonAction::ShowResults(Some("first code\nsecond code".into())));
+    tab.send(MarksAction::Show(Some("first code\nsecond code".into())));
     for address in ["#verify", ""] {
-        let before = (describe(&tab.model), tab.model.visitor.course.results.clone());
+        let before = (describe(&tab.model), tab.model.visitor.marking.results().cloned());
         tab.reload();
-        assert_eq!((describe(&tab.model), tab.model.visitor.course.results.clone()), before);
+        assert_eq!((describe(&tab.model), tab.model.visitor.marking.results().cloned()), before);
         assert_eq!(tab.address(), address);
         tab.go_back();
     }

@@ -225,7 +225,7 @@ fn a_deleted_ending_travels_with_the_lecture_in_one_comment() {
     author.reload();
     hall.click_link(&make_link(&author));
     edit_lecture(&mut hall, LectureAction::Replace);
-    let demo = &hall.storage.runs()[hall.model.visitor.lecture.items[0].run_name().unwrap()];
+    let demo = &hall.storage.runs()[hall.model.visitor.lecture.items()[0].run_name().unwrap()];
     assert_eq!(demo.matches("# No stop after").count(), 1, "{demo}");
 }
 

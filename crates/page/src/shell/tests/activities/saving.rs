@@ -6,6 +6,7 @@ use super::*;
 use crate::features::branches::state::BranchAction;
 use crate::features::lecture::item::Item;
 use crate::features::lecture::state::{LectureAction, NamedRun};
+use crate::features::lessons::course::progress_file;
 use crate::features::lessons::progress::FILE_HEADER;
 use crate::features::runs::file_kind::FileKind;
 use crate::features::runs::state::RunsAction;
@@ -13,7 +14,6 @@ use crate::features::runs::storage::Storage;
 use crate::model::action::OpenAction;
 use crate::model::input::Input;
 use crate::model::msg::Msg;
-use crate::shell::course::progress_file;
 use crate::shell::storage;
 use crate::shell::tests::lecture_link::pack_first_format;
 
@@ -195,7 +195,7 @@ fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_line
     let mut tab = Tab::open("");
     drop_file(&mut tab, "a.txt", &SPECIMEN.replace('\n', "\r\n"));
     assert_eq!(
-        Vec::from_iter(tab.model.visitor.lecture.items.iter().filter_map(Item::run_name)),
+        Vec::from_iter(tab.model.visitor.lecture.items().iter().filter_map(Item::run_name)),
         ["Élection", "Run 1"]
     );
     assert_eq!(tab.model.visitor.course.progress.solution("hand-over").map(|it| it.0), Some(2));
@@ -210,7 +210,7 @@ fn a_backup_from_the_released_page_opens_whole() {
     let backup = include_str!("../../../../../../tests/specimens/f4dc7ca0/backup.txt");
     let mut tab = Tab::open("");
     drop_file(&mut tab, "a.txt", backup);
-    assert_eq!((stored_names(&tab), tab.model.visitor.lecture.items.len()), (vec!["Run 1".into()], 4));
+    assert_eq!((stored_names(&tab), tab.model.visitor.lecture.items().len()), (vec!["Run 1".into()], 4));
     tell(&mut tab, RunsAction::SaveBackup);
     assert_eq!(tab.download, backup);
 }
@@ -226,7 +226,7 @@ fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
         assert!(notice(&tab).starts_with(&format!("Imported {added} new runs")), "{}", notice(&tab));
         assert_eq!(tab.storage.runs()["Run 1"], own);
         assert_eq!(
-            Vec::from_iter(tab.model.visitor.lecture.items.iter().filter_map(Item::run_name)),
+            Vec::from_iter(tab.model.visitor.lecture.items().iter().filter_map(Item::run_name)),
             ["Run 1", "Élection", "Run 1 (2)"]
         );
         assert_eq!(tab.model.visitor.course.progress.solution("hand-over").unwrap().1, "hand-over.AQ");

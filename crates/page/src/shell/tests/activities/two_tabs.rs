@@ -342,7 +342,7 @@ fn check_stored_work_is_shown(tab: &mut Tab) {
         let stored = tab.storage.get("playlist").unwrap_or_default();
         let playable: Vec<_> = stored.lines().filter(|name| runs.contains_key(*name)).collect();
         assert_eq!(
-            Vec::from_iter(tab.model.visitor.lecture.items.iter().filter_map(Item::run_name)),
+            Vec::from_iter(tab.model.visitor.lecture.items().iter().filter_map(Item::run_name)),
             playable
         );
         let progress = Progress::read(&tab.storage.get("progress").unwrap_or_default());

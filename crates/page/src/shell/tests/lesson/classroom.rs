@@ -72,10 +72,10 @@ fn the_plans_are_those_of_the_manual() {
     send(&mut model, LectureAction::CopyPlan(90));
     let rows = manual.lines().filter(|line| line.contains("(../lessons/") && line.starts_with('|'));
     let rows: Vec<&str> = rows.collect();
-    assert_eq!(model.visitor.lecture.items.len(), rows.len());
+    assert_eq!(model.visitor.lecture.items().len(), rows.len());
     for (position, row) in rows.iter().enumerate() {
         assert!(row.starts_with(&format!("| {} |", plan::start_time(position))), "{row}");
-        assert!(row.ends_with(&format!("| {} |", model.visitor.lecture.items[position].note)), "{row}");
+        assert!(row.ends_with(&format!("| {} |", model.visitor.lecture.items()[position].note)), "{row}");
     }
 }
 

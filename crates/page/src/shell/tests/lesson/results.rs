@@ -1,6 +1,7 @@
 //! The table of result codes.
 
 use super::*;
+use crate::features::result_codes::state::MarksAction;
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
@@ -9,10 +10,10 @@ use crate::page_fixture::{self, run_command_line};
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {
     serve_requested_files(model);
-    for _ in 0..model.visitor.course.results.as_ref().unwrap().class.submissions.len() {
+    for _ in 0..model.visitor.marking.results().unwrap().class.submissions.len() {
         learn(model, Input::JudgeNext);
     }
-    let results = model.visitor.course.results.as_ref().unwrap();
+    let results = model.visitor.marking.results().unwrap();
     let judgements = results.judgements.iter().enumerate();
     judgements
         .map(|(at, judgement)| (results.roster.get_name(at).into(), judgement.verdict.is_ok()))
@@ -21,7 +22,7 @@ fn table(model: &mut Model) -> Vec<(String, bool)> {
 
 fn paste(text: &str) -> Vec<(String, bool)> {
     let mut model = new_model();
-    learn(&mut model, LessonAction::ShowResults(Some(text.into())));
+    learn(&mut model, MarksAction::Show(Some(text.into())));
     table(&mut model)
 }
 
@@ -92,5 +93,5 @@ fn a_shared_link_checks_its_code() {
     let mut friend = page_fixture::at_address(&fragment.unwrap());
     assert_eq!(table(&mut friend), [(String::new(), true)]);
     learn(&mut friend, LessonAction::Leave);
-    assert!(friend.visitor.course.results.is_none());
+    assert!(friend.visitor.marking.results().is_none());
 }

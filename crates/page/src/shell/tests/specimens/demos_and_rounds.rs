@@ -23,7 +23,7 @@ fn a_playlist_arrives_from_its_link_and_from_its_file() {
     for msg in [Msg::linked(fragment.into()), open_file("playlist.txt").into()] {
         let mut model = new_model();
         update(&mut model, msg);
-        let [first, second] = &model.place.lecture.received.as_ref().unwrap().runs[..] else {
+        let [first, second] = &model.place.lecture.received().unwrap().runs[..] else {
             panic!("{:?}", model.place.screen.notice)
         };
         assert_eq!([&first.name, &second.name], ["Señal", "The write"]);

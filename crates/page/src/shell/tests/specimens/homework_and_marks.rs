@@ -17,10 +17,10 @@ fn reload(name: &str) -> Model {
 
 /// Returns the number of solved challenges in each row of the marks, once all codes are judged.
 fn count_solved(model: &mut Model) -> Vec<usize> {
-    while model.visitor.course.results.as_ref().unwrap().is_busy() {
+    while model.visitor.marking.results().unwrap().is_busy() {
         update(model, Input::JudgeNext);
     }
-    let marks = model.visitor.course.results.as_ref().unwrap().marks.clone().unwrap().unwrap();
+    let marks = model.visitor.marking.results().unwrap().marks.clone().unwrap().unwrap();
     marks.rows.iter().map(|row| row.count_solved()).collect()
 }
 
@@ -61,7 +61,7 @@ fn a_student_keeps_their_attempt_their_identities_and_their_browsers_mark() {
 fn the_marks_reopen_with_their_text_their_files_and_their_joined_rows() {
     let mut model = reload("result-codes");
     assert_eq!(count_solved(&mut model), [1, 1], "the two namesakes are one student");
-    let results = model.visitor.course.results.as_ref().unwrap();
+    let results = model.visitor.marking.results().unwrap();
     assert!(results.text.contains(specimen("23c7372b/hand-ins.txt").lines().next().unwrap()));
     assert_eq!(Vec::from_iter(results.files.iter().map(|file| &*file.name)), ["second.txt", "latin.txt"]);
     assert_eq!(results.homework, "elect-s3, stop-the-service");

@@ -24,7 +24,7 @@ fn a_lecture_arrives_from_its_link_and_from_its_file() {
     for msg in [Msg::linked(fragment.into()), open_file("lecture.txt").into()] {
         let mut model = new_model();
         update(&mut model, msg);
-        let lecture = model.place.lecture.received.as_ref().unwrap();
+        let lecture = model.place.lecture.received().unwrap();
         check_items(&lecture.items);
         let demo = statements(&open("Run 1", lecture.runs[0].text.clone()));
         assert_eq!((demo.len(), &*demo[0]), (4, "SET deploy/version v2.14.1 @S1"));

@@ -7,10 +7,10 @@ use crate::shell::update::apply as update;
 /// Returns each row's name, its senders, and its number of solved challenges.
 fn list_rows(tab: &str) -> Vec<String> {
     let mut model = reload(tab);
-    while model.visitor.course.results.as_ref().unwrap().is_busy() {
+    while model.visitor.marking.results().unwrap().is_busy() {
         update(&mut model, Input::JudgeNext);
     }
-    let marks = model.visitor.course.results.as_ref().unwrap().marks.clone().unwrap().unwrap();
+    let marks = model.visitor.marking.results().unwrap().marks.clone().unwrap().unwrap();
     assert_eq!(marks.titles[1], "Elect S3");
     marks.rows.iter().map(|row| format!("{} < {}: {}", row.name, row.senders, row.count_solved())).collect()
 }

@@ -31,7 +31,7 @@ fn a_key_that_outlived_its_deadline_does_so_in_every_replay() {
 fn a_lecture_reopens_at_its_item_and_its_stop() {
     let model = reload("lecture");
     assert_eq!((caption(&model), model.surface.is_presenting), ("Another server leads", true));
-    assert_eq!(model.place.lecture.cursor.as_ref().unwrap().item.note, "Ask: who leads next? ¿Y ahora?");
+    assert_eq!(model.place.lecture.cursor().unwrap().item.note, "Ask: who leads next? ¿Y ahora?");
 }
 
 #[test]

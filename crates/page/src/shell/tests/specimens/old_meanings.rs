@@ -54,7 +54,7 @@ fn the_runs_of_a_lecture_keep_their_digests() {
     let link = specimen("1884b4c1/lecture-link.txt");
     let mut model = new_model();
     update(&mut model, Msg::linked(link[link.find('#').unwrap()..].trim().into()));
-    let runs = &model.place.lecture.received.as_ref().unwrap().runs;
+    let runs = &model.place.lecture.received().unwrap().runs;
     assert_eq!(runs.len(), 2);
     for run in runs {
         check_run(&format!("stored/{}", run.name.replace(' ', "-")), run.text.clone());
@@ -147,7 +147,7 @@ fn the_links_for_homework_a_result_and_a_puzzle_open() {
     assert_eq!(visit("homework").open_lesson().homework.challenges, ["elect-s3", "stop-the-service"]);
     let mut result = visit("result");
     update(&mut result, Input::JudgeNext);
-    assert!(result.visitor.course.results.as_ref().unwrap().judgements[0].verdict.is_ok());
+    assert!(result.visitor.marking.results().unwrap().judgements[0].verdict.is_ok());
     assert_eq!(
         visit("puzzle").page().puzzles().unwrap().solution().table.logs,
         [&[1, 2, 4][..], &[1, 2], &[1, 3]]

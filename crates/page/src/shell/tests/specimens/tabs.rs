@@ -200,7 +200,7 @@ fn homework_opens_with_its_order_and_its_locks() {
 fn a_result_link_opens_with_its_verdict() {
     let mut model = visit("result");
     update(&mut model, Input::JudgeNext);
-    let verdicts = &model.visitor.course.results.as_ref().unwrap().judgements;
+    let verdicts = &model.visitor.marking.results().unwrap().judgements;
     assert!(matches!(&verdicts[..], [only] if only.verdict.is_ok()), "{verdicts:?}");
 }
 

@@ -18,8 +18,9 @@ use crate::features::lecture::item::Item;
 use crate::features::lecture::state::LectureAction;
 use crate::features::lessons::homework;
 use crate::features::lessons::place::SolutionState;
-use crate::features::lessons::state::{HandInAction, LessonAction, MarksAction};
+use crate::features::lessons::state::{HandInAction, LessonAction};
 use crate::features::real_servers::state::LiveAction;
+use crate::features::result_codes::state::MarksAction;
 use crate::features::rules::state::{SearchAction, SearchStatus};
 use crate::features::runs::state::RunsAction;
 use crate::features::script::state::ScriptAction;
@@ -136,7 +137,7 @@ fn add_dialog(offers: &mut Offers, model: &Model, overlay: Overlay) {
 }
 
 fn add_marks_buttons(offers: &mut Offers, model: &Model) {
-    let Some(results) = &model.visitor.course.results else { return };
+    let Some(results) = model.visitor.marking.results() else { return };
     let file = Source::from_text("class.txt", CLASS).unwrap();
     offers.add("Add files", MarksAction::AddFiles(vec![Ok(file)]).into());
     offers.add_if(!results.files.is_empty(), "Remove the files", MarksAction::RemoveFiles.into());
@@ -200,7 +201,7 @@ fn add_activity_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_lecture_buttons(offers: &mut Offers, model: &Model) {
-    if model.visitor.lecture.items.is_empty() {
+    if model.visitor.lecture.items().is_empty() {
         let add = |address| LectureAction::Add(Item::of_address(address)).into();
         let messages = vec![add("#scenario=crash"), add("#puzzle=3"), add("#challenge=elect-s3")];
         offers.0.push(("Prepare a lecture".into(), messages));
@@ -386,7 +387,7 @@ fn find_aim(action: &Action) -> Aim {
         Action::Lecture(action) if matches!(**action, LectureAction::Present(_)) => Aim::Open,
         Action::Search(_) => Aim::Search,
         Action::Leave(_) | Action::Runs(RunsAction::Discard) => Aim::Leave,
-        Action::Lesson(LessonAction::Show | LessonAction::ShowResults(_)) => Aim::Look,
+        Action::Lesson(LessonAction::Show) | Action::Marks(MarksAction::Show(_)) => Aim::Look,
         Action::GoToStop(_) | Action::Lesson(_) | Action::Script(_) | Action::Practice(_) => Aim::Proceed,
         _ => Aim::Look,
     }

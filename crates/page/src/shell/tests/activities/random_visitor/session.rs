@@ -140,7 +140,7 @@ impl Session {
         if is_homework && self.tab.model.visitor.course.student.is_none() {
             self.tab.send(Input::HomeworkShown(1));
         }
-        if self.tab.model.visitor.course.results.as_ref().is_some_and(|results| results.is_busy()) {
+        if self.tab.model.visitor.marking.results().is_some_and(|results| results.is_busy()) {
             self.tab.send(Input::JudgeNext);
         }
     }

@@ -6,10 +6,10 @@ use std::rc::Rc;
 use super::super::lecture::{make_link, press_until};
 use super::super::memory_storage::MemoryStorage;
 use super::*;
+use crate::features::lecture::playing;
 use crate::features::story::find_way_back;
 use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
 use crate::model::input::Input;
-use crate::shell::lecture::playing;
 use crate::words::language;
 use crate::words::language::current::select_phrases;
 
@@ -39,7 +39,7 @@ pub(super) fn perform(tab: &mut Tab, act: LectureAct) {
         LectureAct::Present(position) => edit_lecture(tab, LectureAction::Present(position)),
         LectureAct::Receive => {
             tell(tab, Input::StorageChanged);
-            if !tab.model.visitor.lecture.items.is_empty() {
+            if !tab.model.visitor.lecture.items().is_empty() {
                 tab.click_link(&make_link(tab));
                 edit_lecture(tab, LectureAction::Keep { presents: true });
             }
@@ -62,7 +62,7 @@ pub(super) fn perform(tab: &mut Tab, act: LectureAct) {
 
 /// Returns whether the next action is a "what if" in the run of an item that is being presented.
 pub(super) fn is_asking(model: &Model) -> bool {
-    let run_name = model.place.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
+    let run_name = model.place.lecture.cursor().and_then(|cursor| cursor.item.run_name());
     model.surface.is_presenting
         && model.activity().run().is_some_and(|run| run_name == Some(&run.name) && !run.guide.extends_demo)
 }
@@ -89,7 +89,7 @@ impl RandomVisit {
     }
 
     fn choose_for_lecture(&mut self, tab: usize) -> Act {
-        let position = self.below(self.tabs[tab].model.visitor.lecture.items.len().max(1));
+        let position = self.below(self.tabs[tab].model.visitor.lecture.items().len().max(1));
         let direction = [Direction::Onward, Direction::Back][self.below(2)];
         let is_on = self.tabs[tab].model.place.lecture.is_on();
         let act = match self.below(20) {
@@ -171,8 +171,8 @@ impl RandomVisit {
         let mut tab = self.tabs[0].clone();
         tab.storage.quota.set(None);
         tell(&mut tab, Input::StorageChanged);
-        let Some(first) = tab.model.visitor.lecture.items.first().cloned() else { return };
-        let count = tab.model.visitor.lecture.items.len();
+        let Some(first) = tab.model.visitor.lecture.items().first().cloned() else { return };
+        let count = tab.model.visitor.lecture.items().len();
         match (self.below(4), first.run_name()) {
             (0, _) => perform(&mut tab, LectureAct::Receive),
             (1, _) => {
@@ -187,7 +187,7 @@ impl RandomVisit {
             _ => perform(&mut tab, LectureAct::Present(0)),
         }
         tab.send(Input::ReducedMotion(true));
-        let end = tab.model.visitor.lecture.items.len();
+        let end = tab.model.visitor.lecture.items().len();
         let is_over = |tab: &Tab| tab.model.place.screen.notice.as_ref().is_some_and(playing::is_about_end);
         // A received run can get another name, and its item is then listed after the earlier one.
         let start = tab.model.page().lecture_position().expect("the lecture has begun");

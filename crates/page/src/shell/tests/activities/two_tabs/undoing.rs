@@ -25,7 +25,7 @@ impl RandomVisit {
         let choice = self.below(8);
         let tab = &mut self.tabs[nth];
         println!("tab {nth} in {:?} writes: {choice}", tab.model.run().name);
-        match (choice, tab.model.visitor.lecture.items.last().cloned()) {
+        match (choice, tab.model.visitor.lecture.items().last().cloned()) {
             (0 | 1, _) => perform(tab, Act::Rename(tag)),
             (2, _) if tab.model.visitor.saved_runs.has(&tab.model.run().name) => {
                 edit_lecture(tab, LectureAction::AddOpenRun)

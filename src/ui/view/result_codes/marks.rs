@@ -4,8 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::lesson::marks::{Column, Mark, Marks, Namesakes, Roster, Row};
-use crate::ui::state::features::lessons::course::Results;
-use crate::ui::state::features::lessons::state::MarksAction;
+use crate::ui::state::features::result_codes::state::{MarksAction, Results};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::dialogs::RETURN_FOCUS_ID;

@@ -1,29 +1,29 @@
 //! Plays a student's result code as a story, with a stop at each action.
 
-use crate::features::lessons::course::Results;
+use crate::features::result_codes::state::Results;
 use crate::lesson::Stage;
 use crate::lesson::code::Code;
 use crate::lesson::marks::name_or_number;
 use crate::lesson::verdict::Confirmed;
 use crate::model::activity::{Activity, Role, Story};
+use crate::model::context::{Context, Request};
 use crate::model::run::Run;
 use crate::recording::{Player, Recording, Timed};
 use crate::script::print_span;
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::timeline::seek::BEGINNING;
 use crate::words::language::{Phrase, phrase};
 
 /// Opens the submission at this position, if it is confirmed.
-pub fn open(model: &mut Model, results: &Results, position: usize) {
+pub(super) fn open(results: &Results, cx: &mut Context, position: usize) {
     let Some(Ok(confirmed)) = results.judgements.get(position).map(|it| &it.verdict) else { return };
     let Some(Ok(code)) = results.class.submissions[position].code().map(Code::read) else { return };
     let student = name_or_number(results.roster.get_name(position), position);
     let Ok(player) = Player::open(record_with_captions(confirmed, &code)) else { return };
     let mut run = Box::new(Run::new(player));
     run.timeline.restore(BEGINNING, code.end.0);
-    run.name = model.visitor.saved_runs.unique_name(&format!("{student} · {}", confirmed.challenge.title));
-    model.open(Activity::Run(run, Role::Story(Story::Solution)));
+    run.name = cx.visitor.saved_runs.unique_name(&format!("{student} · {}", confirmed.challenge.title));
+    cx.request(Request::Open(Activity::Run(run, Role::Story(Story::Solution))));
 }
 
 fn record_with_captions(Confirmed { challenge, grade }: &Confirmed, code: &Code) -> Recording {

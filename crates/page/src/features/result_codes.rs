@@ -1,17 +1,19 @@
-//! The table of result codes: a lecturer pastes what a class handed in, and each code is replayed.
+//! *Check result codes*: a lecturer pastes what a class handed in, each code is replayed, and a list of marks is made.
+
+mod solution;
+pub mod state;
 
 use std::rc::Rc;
 
-use crate::features::lessons::course::{Course, Results};
-use crate::features::lessons::state::{LoadState, MarksAction};
+use crate::features::lessons::state::LoadState;
+use crate::features::result_codes::state::{Marking, MarksAction, Results};
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::marks::{Choices, Judgement, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{Class, Rejection, Source, decode_utf8};
+use crate::model::context::{Context, Request};
 use crate::model::layout::LibraryTab;
 use crate::model::msg::Effect;
-use crate::shell::course::loading::fetch;
-use crate::shell::course::{opening, student_solution};
-use crate::shell::model::Model;
+use crate::model::screen::Screen;
 use crate::stored::bookmark::Bookmark;
 use crate::stored::marks::StoredMarks;
 use crate::words::language::phrase;
@@ -23,38 +25,38 @@ const MIN_CODES_PER_BATCH: usize = 10;
 const MAX_STORED_BYTES: usize = 2 << 20;
 const MARKS_FILE_NAME: &str = "raftarium marks.csv";
 
-/// Opens the table, in place of any open lesson. With `None`, it keeps the text that was pasted before.
-pub fn show(model: &mut Model, text: Option<String>) {
-    let is_shown = model.visitor.course.results.is_some()
-        && model.place.screen.library_tab() == Some(LibraryTab::Teaching);
-    if !is_shown && model.page().lesson().is_some() {
-        opening::leave(model);
-    }
-    model.place.screen.open_library(LibraryTab::Teaching);
-    if model.visitor.course.results.is_none() {
-        let closed = Rc::make_mut(&mut model.visitor.course).closed_results.take();
-        read(model, closed.as_deref().cloned().unwrap_or_default());
+/// Returns whether the table is in sight.
+pub(crate) fn is_shown(marking: &Marking, screen: &Screen) -> bool {
+    marking.open.is_some() && screen.library_tab() == Some(LibraryTab::Teaching)
+}
+
+/// Opens the table. With `None`, it keeps the text that was pasted before.
+fn show(marking: &mut Marking, cx: &mut Context, text: Option<String>) {
+    cx.screen.open_library(LibraryTab::Teaching);
+    if marking.open.is_none() {
+        let closed = marking.closed.take();
+        read(marking, cx, closed.as_deref().cloned().unwrap_or_default());
     }
     if let Some(text) = text {
-        edit(model, &|results| results.text = text.as_str().into());
+        edit(marking, cx, &|results| results.text = text.as_str().into());
     }
 }
 
-/// Opens the table, and adds a link's code. Beside other text, the code counts as a file, so that it joins no mail or table.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn open_link(model: &mut Model, code: Option<String>) {
-    show(model, None);
-    let Some((code, results)) = code.zip(model.visitor.course.results.clone()) else { return };
+/// Adds a link's code. Beside other text, the code counts as a file, so that it joins no mail or table.
+fn add_code(marking: &mut Marking, cx: &mut Context, code: String) {
+    show(marking, cx, None);
+    let Some(results) = marking.open.clone() else { return };
     if results.text.trim().is_empty() {
-        show(model, Some(code));
+        show(marking, cx, Some(code));
     } else if !results.text.contains(&code) {
-        add_text(model, phrase!("codes.files.link").text(), &code);
+        add_files(marking, cx, vec![read_file(phrase!("codes.files.link").text(), &code)]);
     }
 }
 
+/// Finds the codes in a file's text, or says why it can't be read.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn add_text(model: &mut Model, name: &str, text: &str) {
-    add_files(model, vec![Source::from_text(name, text).map_err(|why| describe_rejection(name, why))]);
+pub(crate) fn read_file(name: &str, text: &str) -> Result<Source, String> {
+    Source::from_text(name, text).map_err(|why| describe_rejection(name, why))
 }
 
 fn describe_rejection(name: &str, why: Rejection) -> String {
@@ -63,11 +65,11 @@ fn describe_rejection(name: &str, why: Rejection) -> String {
 
 /// Opens the table with further files. One that is there already isn't added again.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn add_files(model: &mut Model, files: Vec<Result<Source, String>>) {
-    show(model, None);
+fn add_files(marking: &mut Marking, cx: &mut Context, files: Vec<Result<Source, String>>) {
+    show(marking, cx, None);
     let unread: Vec<String> = files.iter().filter_map(|file| file.as_ref().err().cloned()).collect();
     let added: Vec<Rc<Source>> = files.into_iter().flatten().map(Rc::new).collect();
-    edit(model, &|results| {
+    edit(marking, cx, &|results| {
         results.unread_files.clone_from(&unread);
         for file in &added {
             if !results.files.contains(file) {
@@ -104,7 +106,7 @@ pub(crate) fn store(results: &Results, is_open: bool) -> String {
 
 /// Brings back what [`store`] has returned. `may_open` says that the tab shows the same place as then.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn restore(model: &mut Model, json: &str, may_open: bool) {
+pub(crate) fn restore(marking: &mut Marking, cx: &mut Context, json: &str, may_open: bool) {
     let Ok(StoredMarks { is_open, text, files, homework, columns, joined, aliases }) =
         serde_json::from_str(json)
     else {
@@ -118,14 +120,19 @@ pub(crate) fn restore(model: &mut Model, json: &str, may_open: bool) {
         ..Results::default()
     };
     match is_open && may_open {
-        true => read(model, results),
-        false => Rc::make_mut(&mut model.visitor.course).closed_results = Some(Rc::new(results)),
+        true => read(marking, cx, results),
+        false => marking.closed = Some(Rc::new(results)),
     }
 }
 
 /// Fills the table from the bookmark of an earlier release.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn restore_from_bookmark(model: &mut Model, text: &str, bookmark: &Bookmark) {
+pub(crate) fn restore_from_bookmark(
+    marking: &mut Marking,
+    cx: &mut Context,
+    text: &str,
+    bookmark: &Bookmark,
+) {
     let mut files = Vec::new();
     for (name, text, is_damaged) in &bookmark.result_files {
         let decode = if *is_damaged { |bytes: &[u8]| (decode_utf8(bytes).0, true) } else { decode_utf8 };
@@ -139,20 +146,20 @@ pub(crate) fn restore_from_bookmark(model: &mut Model, text: &str, bookmark: &Bo
         choices: Choices { columns, joined: bookmark.joined_students.clone(), aliases: Vec::new() },
         ..Results::default()
     };
-    read(model, results);
+    read(marking, cx, results);
 }
 
 /// Changes the text or the files, and reads them again.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn edit(model: &mut Model, change: &dyn Fn(&mut Results)) {
-    let mut results = model.visitor.course.results.as_deref().cloned().unwrap_or_default();
+fn edit(marking: &mut Marking, cx: &mut Context, change: &dyn Fn(&mut Results)) {
+    let mut results = marking.open.as_deref().cloned().unwrap_or_default();
     change(&mut results);
-    read(model, results);
+    read(marking, cx, results);
 }
 
 /// Fills the table with the codes of a text and files. They have yet to be judged.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn read(model: &mut Model, earlier: Results) {
+fn read(marking: &mut Marking, cx: &mut Context, earlier: Results) {
     let is_too_large = store(&earlier, true).is_empty();
     let Results { text, files, unread_files, homework, mut choices, class: earlier_class, .. } = earlier;
     let pasted = (!text.trim().is_empty()).then(|| Source::from_text("", &text)).transpose();
@@ -170,7 +177,7 @@ fn read(model: &mut Model, earlier: Results) {
     }
     let roster = Roster::new(&class, &choices);
     choices.joined.retain(|key| roster.has_namesakes(key));
-    Rc::make_mut(&mut model.visitor.course).results = Some(Rc::new(Results {
+    marking.open = Some(Rc::new(Results {
         text,
         files,
         unread_files,
@@ -182,25 +189,22 @@ fn read(model: &mut Model, earlier: Results) {
         is_too_large,
         ..Results::default()
     }));
-    opening::request_index(model);
-    load_editions(model);
+    cx.request(Request::FetchIndex);
+    load_editions(marking, cx);
 }
 
 /// Requests the challenges if the table is open and lacks them.
-pub(crate) fn load_editions(model: &mut Model) {
-    if model.visitor.course.results.is_some()
-        && matches!(model.visitor.course.editions, LoadState::Not | LoadState::Failed(_))
-    {
-        Rc::make_mut(&mut model.visitor.course).editions = LoadState::Coming;
-        fetch(model, ALL_CHALLENGES);
+pub(crate) fn load_editions(marking: &mut Marking, cx: &mut Context) {
+    if marking.open.is_some() && matches!(marking.editions, LoadState::Not | LoadState::Failed(_)) {
+        marking.editions = LoadState::Coming;
+        cx.request(Request::Fetch(ALL_CHALLENGES.into()));
     }
 }
 
 /// Judges the next batch of codes, and makes the list of marks after the last one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn judge_next(course: &mut Rc<Course>) {
-    let course = Rc::make_mut(course);
-    let (Some(results), LoadState::Here(sheets)) = (&mut course.results, &course.editions) else {
+pub(crate) fn judge_next(marking: &mut Marking) {
+    let (Some(results), LoadState::Here(sheets)) = (&mut marking.open, &marking.editions) else {
         return;
     };
     let Results { homework, class, roster, judgements, marks, .. } = Rc::make_mut(results);
@@ -225,22 +229,24 @@ pub(crate) fn judge_next(course: &mut Rc<Course>) {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, action: MarksAction) {
+pub fn update(marking: &mut Marking, cx: &mut Context, action: MarksAction) {
     match action {
-        MarksAction::AddFiles(files) => add_files(model, files),
-        _ if model.visitor.course.results.is_none() => {}
-        MarksAction::RemoveFiles => edit(model, &|results| {
+        MarksAction::Show(text) => show(marking, cx, text),
+        MarksAction::AddCode(code) => add_code(marking, cx, code),
+        MarksAction::AddFiles(files) => add_files(marking, cx, files),
+        _ if marking.open.is_none() => {}
+        MarksAction::RemoveFiles => edit(marking, cx, &|results| {
             results.files.clear();
             results.unread_files.clear();
         }),
         MarksAction::SetHomework(homework) => {
-            choose(model, &|results| results.homework.clone_from(&homework))
+            choose(marking, &|results| results.homework.clone_from(&homework))
         }
-        MarksAction::ToggleColumn(id) => choose(model, &|results| {
+        MarksAction::ToggleColumn(id) => choose(marking, &|results| {
             let ticked = results.roster.columns.iter().filter(|column| column.is_ticked != (column.id == id));
             results.choices.columns = ticked.map(|column| column.id.clone()).collect();
         }),
-        MarksAction::ToggleJoin(key) => choose(model, &|results| {
+        MarksAction::ToggleJoin(key) => choose(marking, &|results| {
             let joined = &mut results.choices.joined;
             match joined.iter().position(|known| *known == key) {
                 Some(position) => _ = joined.remove(position),
@@ -248,33 +254,32 @@ pub fn update(model: &mut Model, action: MarksAction) {
             }
         }),
         MarksAction::AddAlias { alias, name } => {
-            choose(model, &|results| results.choices.aliases.push((alias.clone(), name.clone())));
+            choose(marking, &|results| results.choices.aliases.push((alias.clone(), name.clone())));
         }
-        MarksAction::RemoveAliases(key) => choose(model, &|results| {
+        MarksAction::RemoveAliases(key) => choose(marking, &|results| {
             if let Some(Ok(marks)) = &results.marks {
                 results.choices.separate(marks, &key);
             }
         }),
         MarksAction::OpenSolution(position) => {
-            let Some(results) = &mut Rc::make_mut(&mut model.visitor.course).results else { return };
+            let Some(results) = &mut marking.open else { return };
             Rc::make_mut(results).opened = Some(position);
-            let results = results.clone();
-            student_solution::open(model, &results, position);
+            solution::open(results, cx, position);
         }
         MarksAction::Save => {
-            if let Some(Ok(marks)) = model.visitor.course.results.as_ref().and_then(|it| it.marks.as_ref()) {
-                model.effects.push(Effect::Download { name: MARKS_FILE_NAME.into(), text: marks.to_csv() });
+            if let Some(Ok(marks)) = marking.open.as_ref().and_then(|it| it.marks.as_ref()) {
+                cx.effects.push(Effect::Download { name: MARKS_FILE_NAME.into(), text: marks.to_csv() });
             }
         }
     }
 }
 
 /// Changes how the marks are made, and makes them again from the same verdicts.
-fn choose(model: &mut Model, change: &dyn Fn(&mut Results)) {
-    let Some(results) = &mut Rc::make_mut(&mut model.visitor.course).results else { return };
+fn choose(marking: &mut Marking, change: &dyn Fn(&mut Results)) {
+    let Some(results) = &mut marking.open else { return };
     let results = Rc::make_mut(results);
     change(results);
     results.roster = Rc::new(Roster::new(&results.class, &results.choices));
     results.opened = None;
-    judge_next(&mut model.visitor.course);
+    judge_next(marking);
 }

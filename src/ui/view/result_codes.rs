@@ -1,5 +1,7 @@
 //! The field for a class's result codes, and the table of their verdicts.
 
+mod marks;
+
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
@@ -12,37 +14,36 @@ use crate::lesson::pasted::{Place, Unused};
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
 use crate::ui::browser::dropped_files;
-use crate::ui::state::features::lessons::course::{Course, Results};
-use crate::ui::state::features::lessons::state::MarksAction;
 use crate::ui::state::features::lessons::{LessonAction, LoadState};
+use crate::ui::state::features::result_codes::state::{Marking, MarksAction, Results};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::button::send_on_click;
-use crate::ui::view::lessons::{button, marks};
+use crate::ui::view::button::{button, send_on_click};
+
 use crate::words::language::{Slot, phrase};
 
 /// More files than this are only counted.
 const MAX_NAMED_FILES: usize = 5;
 
-pub(crate) fn view(course: &Course, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
+pub(crate) fn view(marking: &Marking, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
-        LessonAction::ShowResults(Some(field.value())).into()
+        MarksAction::Show(Some(field.value())).into()
     });
-    let table = match &course.editions {
+    let table = match marking.editions() {
         LoadState::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
         LoadState::Not | LoadState::Coming => {
             html! { <p class="loading">{ phrase!("codes.loading").text() }</p> }
         }
         LoadState::Failed(why) => html! {
             <p class="row" role="alert">
-                { phrase!("codes.not_loaded", why = why).to_string() }{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }
+                { phrase!("codes.not_loaded", why = why).to_string() }{ button("btn", phrase!("lesson.try_again").text(), LessonAction::Retry.into(), send) }
             </p>
         },
     };
     html! {
         <>
-            { button(send, "", phrase!("dock.back").text(), LessonAction::Leave) }
+            { button("btn", phrase!("dock.back").text(), LessonAction::Leave.into(), send) }
             <div class="lesson-text class-results">
                 <h2>{ phrase!("codes.title").text() }</h2>
                 <p>{ phrase!("codes.text").text() }</p>

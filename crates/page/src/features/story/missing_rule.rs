@@ -1,26 +1,18 @@
-//! Opens a run that goes wrong without one of Figure 2's rules.
+//! Writes the story of a run that goes wrong without one of Figure 2's rules.
 
 use crate::features::story::failure::{by_hand, write_story};
-use crate::features::story::notes;
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
-use crate::shell::model::Model;
-use crate::shell::runs::opening;
-use crate::words::language::{Phrase, name_rule, phrase};
+use crate::words::language::{Phrase, phrase};
 
-/// Adds captions to a script that switches the rule off, and opens it at the first of them.
+/// Adds captions to a script that switches the rule off. Returns the script as it is if it has no story.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open(model: &mut Model, rule: Rule, script: String) {
+pub(crate) fn add_captions(rule: Rule, script: String) -> String {
     let story = match describe_stall(rule) {
         Some(cause) => write_stall(&script, rule, cause),
         None => by_hand::record(&script).and_then(|run| write_story(&run, rule)),
     };
-    let name =
-        model.visitor.saved_runs.unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
-    opening::on_text_loaded(model, &name, Ok(story.unwrap_or(script)));
-    if model.activity().run().is_some_and(|run| run.save_error.is_none()) {
-        model.with_run(notes::open_at_first);
-    }
+    story.unwrap_or(script)
 }
 
 /// Returns the story of a script that is stuck from its first `run` on.
