@@ -125,6 +125,12 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
 
 fn add_dialog(offers: &mut Offers, model: &Model, overlay: Overlay) {
     offers.add("Close", Action::Escape);
+    if matches!(overlay, Overlay::Library(_)) && model.visitor.course.progress.missed().next().is_some() {
+        match model.visitor.course.list_missed().first() {
+            Some(review) => offers.add("Ask again", review.ask_again().into()),
+            None => offers.add("List the missed questions", PracticeAction::LoadMissed.into()),
+        }
+    }
     if matches!(overlay, Overlay::Library(_)) && !model.visitor.locks.has(Lock::Settings) {
         offers.add("Open a file", Action::Runs(RunsAction::Import));
     }

@@ -5,6 +5,7 @@
 mod branches;
 mod commands;
 mod layers;
+mod lessons;
 mod places;
 mod replies;
 mod storing;
@@ -21,9 +22,10 @@ pub use time::check_sentences;
 type Check = fn(&Change) -> Result<(), Violation>;
 
 /// The checks, each with the number of its invariant. docs/extending.md lists the invariants.
-pub const CHECKS: [(u8, Check); 24] = [
+pub const CHECKS: [(u8, Check); 26] = [
     (2, commands::check_offer),
     (3, commands::check_refusal),
+    (3, lessons::check_skipped_solution),
     (3, time::check_forbidden_line),
     (4, commands::check_accepted_command),
     (4, commands::check_waiting_commands),
@@ -45,6 +47,7 @@ pub const CHECKS: [(u8, Check); 24] = [
     (13, places::check_own_run),
     (13, storing::check_reload),
     (13, storing::check_link),
+    (14, lessons::check_review),
     (15, layers::check_back),
 ];
 

@@ -14,6 +14,7 @@ use crate::features::commands::transcript::state::ItemKey;
 use crate::features::lessons::place::SolutionState;
 use crate::features::lessons::state::LoadState;
 use crate::features::{lessons, story};
+use crate::lesson::data::Part;
 use crate::lesson::{Challenge, Means};
 use crate::model::activity::{Activity as PageActivity, Role};
 use crate::model::layout::{Overlay, SurfaceKind};
@@ -319,6 +320,29 @@ impl Task {
     }
 }
 
+/// The close-up that a lesson's question offers.
+#[derive(Clone)]
+pub struct CloseUp {
+    /// The address of the question's step.
+    pub address: String,
+    pub is_in_review: bool,
+    /// The positions of the words in the step's text and question that name the close-up's server.
+    pub mentions: Vec<usize>,
+}
+
+impl CloseUp {
+    fn of(model: &Model) -> Option<CloseUp> {
+        let lesson = model.page().lesson()?;
+        let step = lesson.step()?;
+        let Part::Ask(ask) = &step.part else { return None };
+        let server = lesson.offered_close_up()?.to_string();
+        let text = format!("{} {}", step.html, ask.html);
+        let words = text.split(|letter: char| !letter.is_alphanumeric()).enumerate();
+        let mentions = words.filter(|(_, word)| *word == server).map(|(position, _)| position).collect();
+        Some(CloseUp { address: lesson.link.fragment(), is_in_review: lesson.is_review, mentions })
+    }
+}
+
 #[derive(Clone)]
 pub struct Observation {
     pub place: Place,
@@ -326,6 +350,7 @@ pub struct Observation {
     pub surface: Surface,
     pub locks: Locks,
     pub task: Option<Task>,
+    pub close_up: Option<CloseUp>,
     /// `None` in an activity that shows no run.
     pub run: Option<Run>,
     pub now: Time,
@@ -373,6 +398,7 @@ impl Observation {
             },
             locks: model.visitor.locks,
             task: Task::of(model),
+            close_up: CloseUp::of(model),
             run: activity.shows_run().then(|| Run::of(model)),
             now: run.map_or(Time(0), |run| run.timeline.now()),
             is_playing: model.page().is_playing(),

@@ -56,6 +56,13 @@ impl Session {
         Observation::of(&self.tab)
     }
 
+    /// Returns a copy in which no assignment has locked anything.
+    pub fn without_locks(&self) -> Session {
+        let mut copy = self.clone();
+        copy.tab.model.visitor.locks = Default::default();
+        copy
+    }
+
     pub fn list_controls(&self, verb: Verb) -> Vec<Control> {
         controls::list(&self.tab.model, verb)
     }
