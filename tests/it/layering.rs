@@ -10,7 +10,8 @@ use crate::listing::list_folder;
 use crate::sources::{find_test_files, source_folder_of, source_folders};
 
 /// The crates that must behave the same everywhere.
-const DETERMINISTIC_CRATES: [&str; 7] = ["raft", "store", "sim", "analysis", "narration", "course", "node"];
+const DETERMINISTIC_CRATES: [&str; 8] =
+    ["raft", "store", "sim", "analysis", "judge", "narration", "course", "node"];
 
 /// The top-level modules of [`DETERMINISTIC_CRATES`], and the other modules of the same crate that each may use.
 const MODULES: &[(&str, &[&str])] = &[
@@ -31,10 +32,11 @@ const MODULES: &[(&str, &[&str])] = &[
     ("fuzz", &[]),
     ("compare", &[]),
     ("export", &[]),
+    ("log_file", &[]),
     ("foreign", &[]),
     ("puzzle", &[]),
     ("decide", &[]),
-    ("histories", &["export"]),
+    ("histories", &[]),
     ("why", &[]),
     ("story", &["why"]),
     ("diagram", &["story"]),
@@ -102,8 +104,13 @@ fn layers_within_a_crate_point_one_way() {
 /// A mistake of our own Raft would otherwise count as correct in other people's.
 #[test]
 fn the_judge_of_other_rafts_uses_none_of_our_modules() {
-    for (file, text) in files_of("foreign") {
-        assert!(modules_named(&file, &text).iter().all(|named| named == "foreign"), "{}", file.display());
+    let own = ["foreign", "log_file"];
+    for (file, text) in own.into_iter().flat_map(files_of) {
+        assert!(
+            modules_named(&file, &text).iter().all(|named| own.contains(&named.as_str())),
+            "{}",
+            file.display()
+        );
     }
 }
 

@@ -1,6 +1,7 @@
 //! Judges other people's systems by what they have recorded, and our own Raft by random runs.
 //!
-//! The page doesn't compile this crate. The command line uses it, and so does the viewer of message logs.
+//! The command line uses this crate, and so does the viewer of message logs. `crates/page` doesn't, so it is compiled
+//! without waiting for this crate.
 //!
 //! | module | what it does |
 //! |---|---|
