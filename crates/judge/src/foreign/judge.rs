@@ -105,7 +105,7 @@ pub(super) struct Judge<'a> {
     /// The highest index that any leader was allowed to commit.
     committable: Index,
     /// The term of each committed entry, and the term in which it was committed.
-    committed: Spans<(Term, Term)>,
+    pub(super) committed: Spans<(Term, Term)>,
     has_seen_votes: bool,
     /// Whether a vote may have been given in a message that wasn't understood.
     misses_votes: bool,

@@ -56,12 +56,24 @@ pub struct Scene {
     pub first_index: Index,
     /// Whether there are indexes before that.
     pub has_earlier: bool,
+    /// For each column, the term of the entry that is committed there; `None` if no message has shown a commit.
+    pub committed: Vec<Option<Term>>,
     /// At the fault, the server and the column of the entry that it is about; otherwise `None`.
     pub disputed: Option<(ServerId, usize)>,
     /// The links that are down, as sender and receiver.
     pub cuts: BTreeSet<(ServerId, ServerId)>,
     /// For each sender and receiver, the latest call that has not ended.
     pub calls: Vec<CallId>,
+}
+
+impl Scene {
+    /// Returns whether the entry in a column of a server's log is committed.
+    pub fn is_committed(&self, server: &ServerScene, column: usize) -> bool {
+        match server.cells.get(column) {
+            Some(Cell::Held(term) | Cell::Maybe(term)) => self.committed[column] == Some(*term),
+            Some(Cell::Unknown) | None => false,
+        }
+    }
 }
 
 impl Run {
@@ -114,12 +126,14 @@ impl Run {
                 judge.step(step);
             }
         }
-        let (first, logs) = logs.unwrap_or_else(|| self.describe_logs(&judge, &members, now, pages));
+        let (first, logs, committed) =
+            logs.unwrap_or_else(|| self.describe_logs(&judge, &members, now, pages));
         let describe =
             |(id, cells): (&ServerId, _)| ServerScene { cells, ..self.describe_server(&judge, *id) };
         let column = |index: Index| usize::try_from(index - first).ok();
         Scene {
             servers: members.iter().zip(logs).map(describe).collect(),
+            committed,
             disputed: fault.and_then(|fault| Some((fault.server, column(fault.index?)?))),
             majority: members.len() / 2 + 1,
             first_index: self.counting.own_index(first),
@@ -132,21 +146,22 @@ impl Run {
         }
     }
 
-    /// Returns the first index to show, and each member's cells from there on.
+    /// Returns the first index to show, and from there on each member's cells and the terms of the committed entries.
     fn describe_logs(
         &self,
         judge: &Judge,
         members: &[ServerId],
         now: StepId,
         pages: Index,
-    ) -> (Index, Vec<Vec<Cell>>) {
+    ) -> (Index, Vec<Vec<Cell>>, Vec<Option<Term>>) {
         let (first, unseen) =
             ((self.last_shown_index(judge, now) + pages * COLUMNS - COLUMNS + 1).max(1), Server::default());
         // Once a server has broken a rule, the others may not hold for it either.
         let blamed = judge.first_fault.as_ref().map(|fault| fault.server);
         let cells =
             |id: &ServerId| judge.servers.get(id).unwrap_or(&unseen).cells(first, blamed == Some(*id));
-        (first, members.iter().map(cells).collect())
+        let committed = (first..first + COLUMNS).map(|index| Some(judge.committed.get(index)?.0));
+        (first, members.iter().map(cells).collect(), committed.collect())
     }
 
     /// Returns the last index to show: near the one that the fault or a hint is about, or else after the longest log.

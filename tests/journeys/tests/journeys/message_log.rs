@@ -59,7 +59,7 @@ fn a_dropped_log_opens_just_before_its_fault() {
         page.click_button("Show the fault").await;
         wait_for_line(&page, 13).await;
         assert_eq!(page.count("[data-log-server='<b>'] .blamed").await, 1);
-        assert_eq!(page.count("tbody tr:nth-child(2) td:nth-child(2) .held.disputed").await, 1);
+        assert_eq!(page.count("tbody tr:nth-child(2) td:nth-child(2) .entry.disputed:not(.is-dim)").await, 1);
         page.eval::<()>("document.querySelector('.log-transport [aria-pressed]').click()", vec![]).await;
         assert_eq!(page.count(".log-history [data-fate=arrived]").await, 3);
         assert_eq!(page.count(".log-history .violated, .log-history [data-of='<b>']").await, 2);

@@ -28,6 +28,19 @@ fn a_run_opens_at_its_evidence_whose_terms_differ_in_colour() {
 }
 
 #[test]
+fn an_entry_is_committed_once_its_leader_has_announced_that() {
+    let mut script = Script::replicated();
+    let list_committed = |script: &Script| {
+        let run = script.judge();
+        let scene = run.scene(run.log.steps.len() - 1, 0);
+        [0, 1].map(|column| scene.is_committed(&scene.servers[1], column))
+    };
+    assert_eq!(list_committed(&script), [false, false]);
+    script.append("ab", 1, (2, 1), &[], 1, true);
+    assert_eq!(list_committed(&script), [true, false]);
+}
+
+#[test]
 fn terms_never_fall_along_a_log() {
     let mut script = Script::replicated();
     script.append("ac", 1, (0, 0), &[1, 1, 1, 1], 0, true);
