@@ -32,6 +32,7 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
+use crate::facts::highest_index;
 use crate::sim::statement::Statement;
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
@@ -44,7 +45,6 @@ use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::features::inspector::highlight;
 use crate::ui::state::features::lecture::notes_window::PresenterMsg;
-use crate::ui::state::features::pictures::cells;
 use crate::ui::state::features::real_servers::banner::Banner;
 use crate::ui::state::model::action::{Action, Command, UserAction};
 use crate::ui::state::model::input::Input;
@@ -99,6 +99,8 @@ pub struct App {
 
 /// Minimum time between renders of long logs during a drag, or under load in real time, in milliseconds.
 const LOGS_RENDER_INTERVAL: f64 = 1_000.0;
+/// Logs up to this length are drawn again in every frame.
+const MAX_SHORT_LOG: u64 = 24;
 /// Minimum time between renders of long logs or the side panels at real-time speed, in milliseconds. Slow frames
 /// stretch it to a second.
 const REAL_TIME_RENDER_INTERVAL_MS: f64 = 400.0;
@@ -480,7 +482,7 @@ impl App {
         let Some(run) = self.run() else { return 0.0 };
         let is_real_time = run.timeline.min_visible_flight().0 > 0;
         match part {
-            RegionGroup::Logs if !cells::are_logs_long(&run.timeline.frame().cluster) => 0.0,
+            RegionGroup::Logs if highest_index(&run.timeline.frame().cluster).0 <= MAX_SHORT_LOG => 0.0,
             RegionGroup::Logs if run.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
             RegionGroup::Logs if is_real_time && !run.timeline.frame().cluster.loads.is_empty() => {
                 LOGS_RENDER_INTERVAL

@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use crate::diagram::svg::{Paint, list_key};
 use crate::facts::Regions;
-use crate::raft::log::Payload;
-use crate::raft::{Micros, ServerId, Term};
+use crate::raft::log::{Log, Payload};
+use crate::raft::{Index, Micros, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::story::sides::sides;
 use crate::story::tallies::Delivery;
@@ -22,12 +22,14 @@ use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::draw::glyph::wall::wall;
-use crate::ui::state::features::pictures::cells::{Stored, Table, VisibleColumns};
 use crate::ui::view::history::raw_svg;
 use crate::ui::view::logs::row::flag;
 use crate::ui::view::ring::regions::draw_delay;
 use crate::words;
 use crate::words::language::phrase;
+
+/// The number of entries at the end of a log that can have boxes of their own.
+const MAX_RECENT_ENTRIES: usize = 24;
 
 /// What the legend explains.
 #[derive(Properties, PartialEq)]
@@ -100,28 +102,32 @@ fn topics(cluster: Option<&Cluster>, plain: bool) -> Vec<Topic> {
     let has_role = |role| {
         cluster.is_some_and(|cluster| cluster.machines.values().any(|machine| words::role(machine) == role))
     };
-    let rows = cluster.map(|cluster| Table::seen(cluster, VisibleColumns::end(8)).rows).unwrap_or_default();
-    let has_entry = |test: fn(&Stored) -> bool| {
-        rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.entry.as_ref()).any(test)
-    };
+    let logs =
+        || cluster.into_iter().flat_map(|cluster| cluster.machines.values().map(|machine| machine.log()));
+    let has_entries = logs().any(|log| log.last_index() > log.prefix.index);
     let is_split = cluster.is_some_and(|cluster| !sides(cluster).is_empty());
     let all = [
         (Topic::Timer, has_role("follower") || has_role("candidate")),
         (Topic::Leader, has_role("leader")),
         (Topic::Count, has_role("leader") || has_role("candidate") || has_role("pre-candidate")),
-        (Topic::Entries, has_entry(|_| true)),
-        (Topic::Noop, has_entry(|entry| entry.payload == Payload::Noop)),
-        (Topic::Bookkeeping, !plain && has_entry(|_| true)),
+        (Topic::Entries, has_entries),
+        (Topic::Noop, logs().any(has_recent_noop)),
+        (Topic::Bookkeeping, !plain && has_entries),
         (Topic::Learner, has_role("learner")),
         (Topic::Paused, has_role("paused")),
         (Topic::Crashed, has_role("crashed")),
-        (Topic::Snapshot, rows.iter().any(|row| row.compacted.is_some())),
+        (Topic::Snapshot, logs().any(|log| log.prefix.index.0 > 0)),
         (Topic::Cut, !is_split && cluster.is_some_and(|cluster| cluster.network.any_cut())),
         (Topic::Wall, is_split),
         (Topic::Regions, cluster.is_some_and(|cluster| Regions::of(cluster).is_some())),
         (Topic::Election, has_role("candidate") || has_role("pre-candidate")),
     ];
     all.into_iter().filter(|(_, is_shown)| *is_shown || cluster.is_none()).map(|(topic, _)| topic).collect()
+}
+
+fn has_recent_noop(log: &Log) -> bool {
+    let indexes = (log.first_index().0..=log.last_index().0).rev().take(MAX_RECENT_ENTRIES);
+    indexes.filter_map(|index| log.get(Index(index))).any(|entry| entry.payload == Payload::Noop)
 }
 
 /// Returns a sample and a name for each mark of a topic.

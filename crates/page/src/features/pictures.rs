@@ -1,7 +1,6 @@
 //! Exports a view as a standalone SVG with a title, inline paint and embedded fonts.
 
 pub mod animation;
-pub mod cells;
 pub mod logs;
 pub mod palette;
 pub mod portable;

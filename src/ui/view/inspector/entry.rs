@@ -2,19 +2,18 @@
 
 use yew::prelude::*;
 
-use crate::facts::{SavedEntries, Status, has_applied};
+use crate::facts::{SavedEntries, has_applied};
 use crate::raft::log::Entry;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::ui::base::clock;
-use crate::ui::state::features::pictures::cells::{Cell, log};
 use crate::why::entry::{Copy, EntryStatus, entry_status};
 use crate::words;
 use crate::words::language::phrase;
 
 /// Renders an entry, or returns `None` if the server's log does not have it.
 pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
-    let entry = log(cluster.machines.get(&server)?).get(index)?;
+    let entry = cluster.machines.get(&server)?.log().get(index)?;
     let standing = entry_status(cluster, server, index)?;
     let field = |(name, value): (String, String)| html! { <><dt key={name.clone()}>{ name }</dt><dd>{ value }</dd></> };
     let copies =
@@ -46,14 +45,19 @@ fn describe_replication(standing: &EntryStatus) -> String {
 }
 
 fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> Vec<(String, String)> {
-    let cell = Cell::of(cluster, server, index);
     let machine = &cluster.machines[&server];
     let is_saved = SavedEntries::of(cluster).is_saved_in(machine.log(), index);
-    let state = match cell.as_ref().and_then(|cell| cell.entry.as_ref()) {
-        Some(stored) if stored.conflict => phrase!("copy.conflicts").text(),
-        _ if has_applied(cluster, machine, index) => "applied",
-        Some(stored) if stored.status != Status::Stored && is_saved => "committed",
-        Some(_) | None => "stored",
+    // A crashed server has lost its commitIndex.
+    let is_known = machine.host.as_ref().is_none_or(|host| index <= host.server.commit_index);
+    let leaders_entry = cluster.leader().and_then(|id| cluster.machines[&id].log().get(index));
+    let state = if leaders_entry.is_some_and(|other| other.term != entry.term) {
+        phrase!("copy.conflicts").text()
+    } else if has_applied(cluster, machine, index) {
+        "applied"
+    } else if is_saved && is_known {
+        "committed"
+    } else {
+        "stored"
     };
     let fields = [
         (phrase!("copy.term").text(), entry.term.to_string()),

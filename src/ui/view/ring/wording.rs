@@ -10,7 +10,6 @@ use crate::store::{Command, Response, shown};
 use crate::story::commands::{keep_words, name_kind};
 use crate::story::outsider_label;
 use crate::ui::draw::glyph::client::ClientMark;
-use crate::ui::state::features::pictures::cells::log;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -50,7 +49,7 @@ impl Wording {
     /// Returns a leader's label. It is "old" once a later leader exists. It is "new" while an old one still leads and,
     /// in plain wording, until its first write.
     fn leader(self, cluster: &Cluster, id: ServerId) -> Phrase {
-        let own = log(&cluster.machines[&id]);
+        let own = cluster.machines[&id].log();
         let last = own.last_index();
         let just_took_over = last.0 > 1 && own.get(last).is_some_and(|entry| entry.payload == Payload::Noop);
         if is_old_leader(cluster, id) {
