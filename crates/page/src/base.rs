@@ -7,6 +7,7 @@ pub mod emphasis;
 pub mod history_offset;
 pub mod ids;
 pub mod label;
+pub mod log_size;
 pub mod moment;
 pub mod paper_rules;
 pub mod selection;

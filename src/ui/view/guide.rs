@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::guide::stops::state::Stops;
 use crate::ui::state::features::inside;
-use crate::ui::state::features::slide::{is_open as is_slide, shows_close_up};
+use crate::ui::state::features::slide::{is_open as is_slide, name_rules_off, shows_close_up};
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::msg::Msg;
@@ -41,8 +41,8 @@ fn notes(page: &RunPage, send: &Callback<Msg>) -> Html {
     let is_past = page.unmodified_scenario().is_some()
         && page.run.timeline.playback().playing
         && page.run.timeline.playback().reading_time_left <= 0.0;
-    let title = is_slide(page)
-        .then(|| slide::title(&stops.title, slide::name_rules_off(page).as_deref(), Html::default()));
+    let title =
+        is_slide(page).then(|| slide::title(&stops.title, name_rules_off(page).as_deref(), Html::default()));
     narrate(
         stops,
         html! { <>{ title }<p class={classes!("note", is_past.then_some("is-past"))}>{ pointed::text(&sentence) }</p></> },
@@ -61,7 +61,7 @@ fn describe_guess(page: &RunPage, send: &Callback<Msg>) -> Option<Html> {
         None => phrase!("slide.decided", s = close_up.server).to_string(),
     };
     stops.next.label = super::inside::name_next(run, close_up).text();
-    let title = slide::title(&stops.title, slide::name_rules_off(page).as_deref(), Html::default());
+    let title = slide::title(&stops.title, name_rules_off(page).as_deref(), Html::default());
     Some(narrate(
         stops,
         html! { <>{ title }<p class="note">{ pointed::text(&run.timeline.caption().told.text) }</p></> },

@@ -17,7 +17,6 @@ use crate::ui::browser::document;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::features::slide::pointing;
 use crate::ui::state::model::page::RunPage;
-use crate::words::language::phrase;
 use crate::words::{count_letters, join_sentences};
 
 const AIM_INTERVAL_MILLIS: u32 = 100;
@@ -25,12 +24,7 @@ const AIM_INTERVAL_MILLIS: u32 = 100;
 /// Draws the harm of a slide, if it has one.
 pub(crate) fn view(page: &RunPage) -> Html {
     let Some(card) = pointing::find_harm(page) else { return Html::default() };
-    let victim = card.victim.map(|(client, is_ok)| {
-        let c = pointing::of(page).client_name(client);
-        let told =
-            if is_ok { phrase!("harm.card.told_ok", c = c) } else { phrase!("harm.card.answered", c = c) };
-        told.to_string()
-    });
+    let victim = pointing::describe_victim(&card, &pointing::of(page));
     html! { <Harm {card} {victim} /> }
 }
 

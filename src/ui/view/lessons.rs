@@ -40,6 +40,7 @@ use crate::ui::state::features::lessons::slide::list_summary;
 use crate::ui::state::features::lessons::state::{LessonAction, LessonState};
 use crate::ui::state::features::lessons::{show, steps};
 use crate::ui::state::features::slide::is_open as is_slide;
+use crate::ui::state::features::slide::name_rules_off;
 use crate::ui::state::model::action::{Action, Command, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
@@ -93,7 +94,7 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
         send: send.clone(),
     };
     let has_frame = is_slide(page);
-    let rules_off = super::slide::name_rules_off(page).filter(|_| has_frame);
+    let rules_off = name_rules_off(page).filter(|_| has_frame);
     html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.is_presenting} {has_frame} {rules_off} /> }
 }
 

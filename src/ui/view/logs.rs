@@ -10,7 +10,6 @@ mod key;
 mod lines;
 mod lost;
 pub(crate) mod row;
-mod size;
 pub(crate) mod table;
 
 use std::rc::Rc;
@@ -22,13 +21,13 @@ use crate::story::log::{Column, LogTable, Note, Purpose, Room};
 use crate::story::pointing::Pointing;
 use crate::story::sides::is_gone;
 use crate::ui::base::emphasis::Emphasis;
+use crate::ui::base::log_size::{self, TypeSize};
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::logs::cursor::{Cursor, Place};
-use crate::ui::view::logs::size::TypeSize;
 use crate::ui::view::logs::table::TableView;
 use crate::ui::view::stage::{count_fitting, use_measure};
 use crate::words::language::phrase;
@@ -130,7 +129,7 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     let wanted = wanted.with_details(&emphasis.pointing);
     let (table, table_letters) = fit_table(&moment.cluster, wanted);
     let has_side_list = table_letters < wanted.letters;
-    let height = size::measure_rows(&table);
+    let height = log_size::measure_rows(&table);
     let (lines, lines_under, line_letters) = if has_side_list {
         (lines::count_rows_beside(free_height), 0, wanted.letters - table_letters - LIST_GAP_LETTERS)
     } else {

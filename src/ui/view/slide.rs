@@ -6,12 +6,8 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::raft::rules::Rule;
 use crate::ui::browser::{document, window};
-use crate::ui::state::features::lessons::options;
 use crate::ui::state::features::slide::SlideSubject;
-use crate::ui::state::model::page::Page;
-use crate::words::language::{Slot, phrase};
 
 /// The time for which the controls stay in sight after the pointer has come to rest.
 const AWAKE_MILLIS: u32 = 3_000;
@@ -31,21 +27,6 @@ pub(crate) fn frame_classes(subject: SlideSubject) -> &'static str {
         SlideSubject::CloseUp => "is-slide shows-close-up",
         SlideSubject::Case => "is-slide",
     }
-}
-
-/// Returns the words for the rules that are off; `None` if all are on. A lesson names only those that it may give away.
-pub(crate) fn name_rules_off(page: &Page) -> Option<String> {
-    let cluster = &page.run()?.timeline.frame().cluster;
-    let rules: Vec<Rule> = match page.lesson() {
-        Some(open) => options::list_rules(open, cluster)
-            .into_iter()
-            .filter(|(_, is_on)| !is_on)
-            .map(|it| it.0)
-            .collect(),
-        None => cluster.rules.broken().collect(),
-    };
-    (!rules.is_empty())
-        .then(|| phrase!("slide.rule_off", n = rules.len(), rules = Slot::rule_names(&rules)).to_string())
 }
 
 /// Draws the title, with the rules that are off beside it, and a button at the line's end.

@@ -9,6 +9,7 @@ pub mod pointing;
 
 use crate::base::direction::Direction;
 use crate::features::inside;
+use crate::features::lessons::options;
 use crate::features::lessons::place::Subject;
 use crate::features::lessons::state::LessonState;
 use crate::features::lessons::subject::{self, LogSummary, is_data_empty, summarize_logs};
@@ -17,10 +18,12 @@ use crate::model::layout::{Narrator, SurfaceKind};
 use crate::model::page::{Page, RunPage};
 use crate::model::run::Run;
 use crate::raft::message::Message;
+use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::story::pointing::{Detail, Place, Pointing};
 use crate::timeline::segment::is_note;
+use crate::words::language::{Slot, phrase};
 
 /// The number of entries that a log can show whole beside the ring.
 const MAX_ENTRIES_BESIDE_RING: u64 = 6;
@@ -84,6 +87,21 @@ fn is_presented_stop(page: &Page) -> bool {
             page.with_run().is_some_and(|page| page.run.inside.guesses_first && has_decision(&page))
         }
     }
+}
+
+/// Returns the words for the rules that are off; `None` if all are on. A lesson names only those that it may give away.
+pub fn name_rules_off(page: &Page) -> Option<String> {
+    let cluster = &page.run()?.timeline.frame().cluster;
+    let rules: Vec<Rule> = match page.lesson() {
+        Some(open) => options::list_rules(open, cluster)
+            .into_iter()
+            .filter(|(_, is_on)| !is_on)
+            .map(|it| it.0)
+            .collect(),
+        None => cluster.rules.broken().collect(),
+    };
+    (!rules.is_empty())
+        .then(|| phrase!("slide.rule_off", n = rules.len(), rules = Slot::rule_names(&rules)).to_string())
 }
 
 /// Returns whether a server's decision is the subject of a slide.

@@ -7,10 +7,10 @@ use crate::diagram::svg::{Paint, Ruler};
 use crate::raft::{Index, ServerId};
 use crate::story::log::{Column, LogGroup, LogTable, NUMBER_LETTERS, Note};
 use crate::story::pointing::Pointing;
+use crate::ui::base::log_size::TypeSize;
 use crate::ui::view::logs::cursor::Place;
 use crate::ui::view::logs::lost;
 use crate::ui::view::logs::row::{self, RowNotes};
-use crate::ui::view::logs::size::TypeSize;
 use crate::words::language::phrase;
 
 /// The least height of a row that has room for two lines of words, in hundredths of their size.

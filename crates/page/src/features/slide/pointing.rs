@@ -11,7 +11,7 @@ use crate::model::page::RunPage;
 use crate::sim::statement::ClientId;
 use crate::story::harm::HarmCard;
 use crate::story::pointing::{Detail, Pointing};
-use crate::words::language::scenario_text;
+use crate::words::language::{phrase, scenario_text};
 
 /// Returns what the current stop points at. Free play and a "what if" point at nothing.
 pub fn of(page: &RunPage) -> Pointing {
@@ -37,6 +37,14 @@ pub fn find_harm(page: &RunPage) -> Option<HarmCard> {
         card.guarantee = None;
     }
     Some(card)
+}
+
+/// Says what the client of a lost write was told; `None` if the harm has no such client.
+pub fn describe_victim(harm: &HarmCard, pointing: &Pointing) -> Option<String> {
+    let (client, is_ok) = harm.victim?;
+    let c = pointing.client_name(client);
+    let told = if is_ok { phrase!("harm.card.told_ok", c = c) } else { phrase!("harm.card.answered", c = c) };
+    Some(told.to_string())
 }
 
 fn of_story(page: &RunPage) -> Pointing {

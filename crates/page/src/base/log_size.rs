@@ -22,7 +22,7 @@ const MIN_LETTERS: usize = 40;
 const STEP_LETTERS: usize = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct TypeSize {
+pub struct TypeSize {
     /// The width of a character of the smallest type, in pixels.
     least_letter: f64,
     /// The factor by which the entries' type is larger than the smallest.
@@ -44,7 +44,8 @@ impl TypeSize {
     /// Returns the largest type with which a table fits a width and a height in pixels. If `is_final`, the table keeps no
     /// room for notes or for further writes.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(super) fn grow(self, table: &LogTable, (width, height): (f64, f64), is_final: bool) -> TypeSize {
+    #[must_use]
+    pub fn grow(self, table: &LogTable, (width, height): (f64, f64), is_final: bool) -> TypeSize {
         let has_only_boxes = !table.is_empty() && table.columns.iter().all(|column| !column.has_label);
         let letters = if is_final {
             table.letters() - table.margins.note_letters + 1
@@ -65,18 +66,18 @@ impl TypeSize {
     }
 
     /// Returns the width that a character of a column takes, in pixels.
-    pub(super) fn letter(self) -> f64 {
+    pub fn letter(self) -> f64 {
         self.least_letter * self.growth * self.stretch
     }
 
     /// Returns the size of the words around the entries, in pixels.
-    pub(super) fn small(self) -> f64 {
+    pub fn small(self) -> f64 {
         self.least_letter / LETTER_WIDTH_EM * (SMALL_SHARE * self.growth).max(1.0)
     }
 }
 
 /// Returns the height of a table's rows and splits, in hundredths of a row.
-pub(super) fn measure_rows(table: &LogTable) -> usize {
+pub fn measure_rows(table: &LogTable) -> usize {
     let rows = table.rows().count() + usize::from(!table.lost.is_empty());
     100 * rows + SPLIT_HEIGHT * table.groups.len().saturating_sub(1)
 }
