@@ -87,7 +87,7 @@ addEventListener('beforeprint', () => {
   restore();
   // A handout has its own rules.
   if (document.querySelector('.has-handout')) return;
-  // Backgrounds carry meaning here: a hollow entry isn't saved, and a hollow dot is a server without the value.
+  // Backgrounds carry meaning here: a filled entry is saved, and a hollow one isn't.
   adopt(':root { -webkit-print-color-adjust: exact; print-color-adjust: exact; }');
   // The notes and the gallery of marks are ordinary documents, which may take several sheets.
   if (!document.querySelector('.app.frame')) return;
