@@ -12,7 +12,7 @@ use crate::ui::browser::canvas::{self, Canvas};
 use crate::ui::browser::{clipboard, document, fetching, picture as page};
 use crate::ui::state::features::history;
 use crate::ui::state::features::pictures::state::{Format, View};
-use crate::ui::state::features::pictures::{self, Title, palette, slide};
+use crate::ui::state::features::pictures::{self, Title, palette};
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::reply::Reply;
 use crate::ui::state::shell::film;
@@ -96,12 +96,8 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
         || page::capture_drawing(&document(), View::Ring).ok_or(phrase!("picture.no_ring").to_string());
     let drawing = match view {
         _ if is_history => history::draw(page, view == View::WholeHistory),
-        View::Stage => capture().map(|ring| {
-            let stage = pictures::stage::drawing(&ring, page, palette);
-            film::find_caption(page)
-                .map(|caption| slide::with_caption(&stage, &caption, palette))
-                .unwrap_or(stage)
-        }),
+        View::Stage => capture()
+            .map(|ring| pictures::stage::drawing(&ring, page, film::find_caption(page).as_deref(), palette)),
         _ => pictures::drawing(page, view, palette).map_or_else(capture, Ok),
     };
     let drawing = match drawing {

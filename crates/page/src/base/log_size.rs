@@ -6,7 +6,7 @@ use crate::story::log::LogTable;
 const LETTER_WIDTH_EM: f64 = 0.6;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
 /// The height of a split, in hundredths of a row.
-const SPLIT_HEIGHT: usize = 45;
+pub(crate) const SPLIT_HEIGHT: usize = 45;
 /// The limits of [`TypeSize::growth`] and [`TypeSize::stretch`].
 const MAX_GROWTH: f64 = 1.8;
 const MAX_STRETCH: f64 = 1.3;

@@ -1,14 +1,18 @@
 //! Exports a view as a standalone SVG with a title, inline paint and embedded fonts.
 
 pub mod animation;
-pub mod logs;
+mod data;
+mod harm;
+mod logs;
 pub mod palette;
 pub mod portable;
 pub mod slide;
 pub mod stage;
 pub mod state;
+mod text;
 
 use crate::base::clock;
+use crate::base::emphasis::Emphasis;
 use crate::features::be_a_server::state::Source;
 use crate::features::chart;
 use crate::features::pictures::palette::Palette;
@@ -64,7 +68,7 @@ const MIN_WIDTH: f64 = 480.0;
 
 impl Title {
     /// Returns the title for the current moment.
-    pub fn of(run: &Run, link: Option<String>) -> Title {
+    fn of(run: &Run, link: Option<String>) -> Title {
         let cluster = &run.timeline.frame().cluster;
         let text =
             format!("{} · {} · {}", run.name, clock::seconds(run.timeline.now()), words::state(cluster));
@@ -120,7 +124,10 @@ pub fn find_fragment(page: &RunPage) -> Option<String> {
 /// Draws a view from the model. Returns `None` for the ring, which is copied from the page, and for the History.
 pub fn drawing(page: &RunPage, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
-        View::Logs => Some(logs::draw(page, palette, logs::MAX_LETTERS, false)),
+        View::Logs => {
+            let emphasis = Emphasis { shows_ring: false, ..Emphasis::of(page) };
+            Some(logs::draw(page, &emphasis, None, palette).drawing)
+        }
         View::Chart => Some(chart::draw(page)),
         View::Ring | View::History | View::WholeHistory | View::Stage => None,
     }
@@ -130,7 +137,7 @@ pub fn drawing(page: &RunPage, view: View, palette: &Palette) -> Option<Drawing>
 pub fn svg_document(title: &Title, drawing: &Drawing, palette: &Palette, faces: &str) -> String {
     let (width, height) =
         (drawing.width.max(MIN_WIDTH).ceil(), (drawing.height + HEADER_HEIGHT + FOOTER_HEIGHT).ceil());
-    let Palette { surface, ink, ink_2, ink_3, .. } = palette;
+    let Palette { ink, ink_2, ink_3, .. } = palette;
     let mark = title.modified.as_ref().map_or(String::new(), |text| {
         format!(
             r#"<text x="16" y="44" font-size="13" font-weight="600" fill="{ink}">{}</text><rect x="1.5" y="1.5" width="{}" height="{}" fill="none" stroke="{ink}" stroke-width="3" stroke-dasharray="8 6"/>"#,
@@ -139,17 +146,31 @@ pub fn svg_document(title: &Title, drawing: &Drawing, palette: &Palette, faces: 
             height - 3.0
         )
     });
-    let fits = |link: &&String| slide::text_width(&format!("Raftarium · {link}"), 12.0) <= width - 32.0;
+    let fits = |link: &&String| f64::from(text::measure(&format!("Raftarium · {link}"), 12)) <= width - 32.0;
     let link =
         title.link.as_ref().filter(fits).map_or(String::new(), |link| format!(" · {}", escape_xml(link)));
-    format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, system-ui, sans-serif"><title>{text}</title><style>{faces}</style><rect width="{width}" height="{height}" fill="{surface}"/><text x="16" y="24" font-size="15" font-weight="600" fill="{ink}">{text}</text>{mark}<svg x="{left}" y="{HEADER_HEIGHT}" width="{w}" height="{h}">{marks}</svg><text x="16" y="{foot}" font-size="12" fill="{ink_3}"><tspan fill="{ink_2}">Raftarium</tspan>{link}</text></svg>"#,
+    let marks = format!(
+        r#"<text x="16" y="24" font-size="15" font-weight="600" fill="{ink}">{text}</text>{mark}<svg x="{left}" y="{HEADER_HEIGHT}" width="{w}" height="{h}">{marks}</svg><text x="16" y="{foot}" font-size="12" fill="{ink_3}"><tspan fill="{ink_2}">Raftarium</tspan>{link}</text>"#,
         text = escape_xml(&title.text),
         left = (width - drawing.width) / 2.0,
         w = drawing.width,
         h = drawing.height,
         marks = drawing.marks,
         foot = height - 10.0,
+    );
+    write_file(&title.text, &Drawing { marks, width, height }, palette, faces)
+}
+
+fn write_file(
+    title: &str,
+    Drawing { marks, width, height }: &Drawing,
+    palette: &Palette,
+    faces: &str,
+) -> String {
+    format!(
+        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, system-ui, sans-serif"><title>{}</title><style>{faces}</style><rect width="{width}" height="{height}" fill="{}"/>{marks}</svg>"#,
+        escape_xml(title),
+        palette.surface,
     )
 }
 
@@ -218,25 +239,16 @@ mod tests {
     }
 
     #[test]
-    fn the_picture_for_slides_has_ring_log_and_data() {
+    fn the_stage_has_ring_log_and_data() {
         let model = model(&["run until leader within 5s", "SET x \"<&>\"", "run 500ms", "kill S2"]);
         let ring = Drawing { marks: "<g>ring</g>".into(), width: 700.0, height: 400.0 };
-        let drawn = stage::drawing(&ring, &model.run_page(), &palette::LIGHT);
+        let drawn = stage::drawing(&ring, &model.run_page(), None, &palette::LIGHT);
         assert_standalone_svg(&svg_document(&Title::of(model.run(), None), &drawn, &palette::LIGHT, ""));
         for part in
             [">ring<", ">Logs<", ">S1<", ">saved<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
         {
             assert!(drawn.marks.contains(part), "{part} in {}", drawn.marks);
         }
-    }
-
-    #[test]
-    fn long_logs_do_not_shrink_a_slide() {
-        let model = model(&["run until leader within 5s", "load c1 rate=20/s", "run 1s"]);
-        let ring = Drawing { marks: String::new(), width: 610.0, height: 540.0 };
-        let fits = |drawn: Drawing| drawn.width < f64::from(slide::SLIDE_WIDTH);
-        assert!(fits(stage::for_projector(&ring, &model.run_page(), &palette::LIGHT)));
-        assert!(!fits(stage::drawing(&ring, &model.run_page(), &palette::LIGHT)));
     }
 
     #[test]
@@ -273,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn the_picture_for_slides_says_in_red_who_leads_twice() {
+    fn the_stage_says_in_red_who_leads_twice() {
         let model = model(&[
             "break majority-elects",
             "partition S1 S2 | S3 S4 S5",
@@ -283,9 +295,12 @@ mod tests {
             "run 50ms",
         ]);
         let ring = Drawing { marks: String::new(), width: 700.0, height: 400.0 };
-        let marks = stage::drawing(&ring, &model.run_page(), &palette::LIGHT).marks;
+        let marks = stage::drawing(&ring, &model.run_page(), None, &palette::LIGHT).marks;
         let line = "S2 and S3 both became leader of term 1. Skipping a rule allowed this.";
-        assert!(marks.contains(&format!(r#"fill="{}">{line}<"#, palette::LIGHT.alarm())), "{marks}");
+        assert!(
+            marks.contains(&format!(r#"fill="{}" font-weight="700">{line}<"#, palette::LIGHT.alarm())),
+            "{marks}"
+        );
     }
 
     #[test]

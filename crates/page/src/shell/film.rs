@@ -13,6 +13,7 @@ use crate::model::activity::Activity;
 use crate::model::msg::Msg;
 use crate::model::page::RunPage;
 use crate::model::services::Services;
+use crate::model::surface::Surface;
 use crate::model::visit::Place;
 use crate::raft::Time;
 use crate::shell::model::Model;
@@ -83,7 +84,7 @@ pub fn find_caption(page: &RunPage) -> Option<String> {
     has_caption.then(|| stops::of_notes(page).1).filter(|caption| !caption.is_empty())
 }
 
-/// Returns a copy of the model that plays its story and nothing else.
+/// Returns a copy of the model that presents its story and nothing else.
 pub fn copy_story(page: &RunPage) -> Story {
     let mut run = Box::new(page.run.clone());
     run.stage = Default::default();
@@ -95,7 +96,7 @@ pub fn copy_story(page: &RunPage) -> Story {
     place.screen.open = page.screen.open;
     let mut model = Model {
         visitor: page.visitor.clone(),
-        surface: page.surface.clone(),
+        surface: Surface { is_presenting: true, is_embedded: false, is_small: false, ..page.surface.clone() },
         services: Services { live: None, ..page.services.clone() },
         place,
         visit: page.visit.clone(),

@@ -1,4 +1,4 @@
-//! A story's handout: a picture and a caption for each stop, which only the printer sees.
+//! A story's handout: a slide for each stop, which only the printer sees.
 //!
 //! The handout stays until *Share* closes. On phones, printing goes on after `print()` has returned, and so needs it longer.
 
@@ -12,22 +12,20 @@ use crate::ui::browser::{document, printing};
 
 #[derive(PartialEq)]
 pub(super) struct HandoutPage {
-    /// The stop's position in the list of stops, from 1.
-    pub stop: usize,
-    pub caption: String,
+    /// The stop's number and caption, for screen readers.
+    pub caption: AttrValue,
     /// The address of an SVG file.
     pub picture: AttrValue,
 }
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub title: String,
     pub pages: Rc<Vec<HandoutPage>>,
 }
 
 /// Draws the handout beside the app, and opens the browser's dialog for printing it.
 #[component]
-pub(super) fn Handout(Props { title, pages }: &Props) -> Html {
+pub(super) fn Handout(Props { pages }: &Props) -> Html {
     let node = use_node_ref();
     let handout = node.clone();
     use_effect_with((), move |()| {
@@ -38,9 +36,9 @@ pub(super) fn Handout(Props { title, pages }: &Props) -> Html {
             .for_each(|handout| spawn_local(printing::print_when_loaded(handout)));
         || printing::show_only_handout(false)
     });
-    let draw_page = |HandoutPage { stop, caption, picture }: &HandoutPage| {
-        html! { <figure><figcaption><b>{ format!("{stop}. ") }</b>{ caption }</figcaption><img src={picture.clone()} alt="" /></figure> }
+    let draw_page = |HandoutPage { caption, picture }: &HandoutPage| {
+        html! { <figure><img src={picture.clone()} alt={caption.clone()} /></figure> }
     };
-    let content = html! { <article class="handout" ref={node}><h1>{ title }</h1>{ for pages.iter().map(draw_page) }</article> };
+    let content = html! { <article class="handout" ref={node}>{ for pages.iter().map(draw_page) }</article> };
     document().body().map(|body| create_portal(content, body.into())).unwrap_or_default()
 }

@@ -8,24 +8,22 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::ui::base::clock;
 use crate::ui::browser::{canvas, files, printing};
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::pictures::animation::{self, Animation};
 use crate::ui::state::features::pictures::palette::{self, Palette};
-use crate::ui::state::features::pictures::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
-use crate::ui::state::features::pictures::{Title, stage, svg_document};
+use crate::ui::state::features::pictures::slide::{SLIDE_HEIGHT, SLIDE_WIDTH, Slide};
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::shell::film::{self, Film, Medium, Shot};
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::share::handout::{Handout, HandoutPage};
-use crate::ui::view::share::studio::{Studio, blank_ring};
+use crate::ui::view::share::studio::Studio;
 use crate::words::language::phrase;
 
 /// Draws the buttons for the open story, or says how a run becomes a story.
 pub(crate) fn view(page: &RunPage) -> Html {
     if film::count_stops(page) > 0 {
-        html! { <StoryExport story={Story(Rc::new(film::copy_story(page)))} /> }
+        html! { <StoryExport story={Story(Rc::new(film::copy_story(page)))} is_dark={page.is_dark()} /> }
     } else if page.role.is_own() {
         html! { <p class="story-range">{ phrase!("film.needs_captions").text() }</p> }
     } else {
@@ -46,6 +44,8 @@ impl PartialEq for Story {
 #[derive(Properties, PartialEq)]
 struct Props {
     story: Story,
+    /// Whether the page is dark. The ring of an animation is copied with the page's colours.
+    is_dark: bool,
 }
 
 /// Why nothing was made.
@@ -70,7 +70,7 @@ impl From<animation::EncodingError> for Failure {
 }
 
 #[component]
-fn StoryExport(Props { story }: &Props) -> Html {
+fn StoryExport(Props { story, is_dark }: &Props) -> Html {
     let (list, _) = stops::of_notes(&story.0.page());
     let count = list.list.len();
     let first = use_state(|| 1);
@@ -85,6 +85,7 @@ fn StoryExport(Props { story }: &Props) -> Html {
     });
 
     let range = (*first).min(*last)..=(*first).max(*last);
+    let palette = palette::for_theme(*is_dark);
     let start = |medium: Medium| {
         let (story, range) = (story.0.clone(), range.clone());
         let (open, status, handout) = (studio.setter(), status.setter(), handout.setter());
@@ -99,7 +100,7 @@ fn StoryExport(Props { story }: &Props) -> Html {
             handout.set(None);
             spawn_local(async move {
                 let outcome = match medium {
-                    Medium::Animation => job.save_animation().await,
+                    Medium::Animation => job.save_animation(palette).await,
                     Medium::Handout => job.draw_handout().await.map(|pages| {
                         handout.set(Some(Rc::new(pages)));
                         phrase!("film.printing").to_string()
@@ -142,7 +143,7 @@ fn StoryExport(Props { story }: &Props) -> Html {
             <p role="status">
                 if status.is_empty() && count > Medium::Animation.max_stops() { { describe_limit(Medium::Animation) } } else { { (*status).clone() } }
             </p>
-            if let Some(pages) = &*handout { <Handout title={list.title} pages={pages.clone()} /> }
+            if let Some(pages) = &*handout { <Handout pages={pages.clone()} /> }
         </div>
     }
 }
@@ -166,21 +167,16 @@ struct Job {
 
 impl Job {
     /// Downloads the animation, and returns a sentence about it.
-    async fn save_animation(&self) -> Result<String, Failure> {
+    async fn save_animation(&self, palette: &Palette) -> Result<String, Failure> {
         if canvas::is_scrambled() {
             return Err(Failure::Noise);
         }
-        let palette = palette::for_theme(self.story.page().is_dark());
         let faces = files::font_face_rules().await;
-        let room = self.measure_slides(palette).await?;
         let mut film = Film::new(&self.story, self.stops.clone(), Medium::Animation);
         let mut animation = Animation::new(SLIDE_WIDTH, SLIDE_HEIGHT)?;
         let mut duration = 0;
         while let Some(shot) = self.next_shot(&mut film).await? {
-            let ring = self.studio.draw_ring(&film.page(), &shot).await.ok_or(Failure::Cancelled)?;
-            let slide =
-                room.draw_slide(&stage::for_projector(&ring, &film.page(), palette), &shot.caption, palette);
-            let picture = svg_document(&self.title(&film.page(), shot.stop), &slide, palette, &faces);
+            let picture = self.draw_slide(&film, &shot, palette, &faces).await?;
             animation.add_frame(files::read_pixels(&picture).await?, shot.duration)?;
             duration += usize::from(shot.duration);
         }
@@ -204,37 +200,33 @@ impl Job {
         }
     }
 
-    async fn measure_slides(&self, palette: &Palette) -> Result<Room, Failure> {
-        let mut room = Room::default();
-        let mut stills = Film::new(&self.story, self.stops.clone(), Medium::Handout);
-        while let Some(shot) = self.next_shot(&mut stills).await? {
-            room.include(&stage::for_projector(&blank_ring(), &stills.page(), palette), &shot.caption);
-        }
-        Ok(room)
-    }
-
     async fn draw_handout(&self) -> Result<Vec<HandoutPage>, Failure> {
         let _light = printing::LightTheme::begin();
-        let palette = &palette::PAPER;
         let faces = files::font_face_rules().await;
         let mut film = Film::new(&self.story, self.stops.clone(), Medium::Handout);
         let mut pages = Vec::new();
         while let Some(shot) = self.next_shot(&mut film).await? {
-            let ring = self.studio.draw_ring(&film.page(), &shot).await.ok_or(Failure::Cancelled)?;
-            let drawing = stage::drawing(&ring, &film.page(), palette);
-            let picture = svg_document(&self.title(&film.page(), shot.stop), &drawing, palette, &faces);
+            let picture = self.draw_slide(&film, &shot, &palette::PAPER, &faces).await?;
             pages.push(HandoutPage {
-                stop: shot.stop,
-                caption: shot.caption,
+                caption: format!("{}. {}", shot.stop, shot.caption).into(),
                 picture: files::svg_address(&picture).into(),
             });
         }
         Ok(pages)
     }
 
-    fn title(&self, page: &RunPage, stop: usize) -> Title {
-        let name = stops::of_notes(page).0.title;
-        let time = clock::seconds(page.run.timeline.now());
-        Title { text: format!("{name} · {stop} / {} · {time}", self.count), ..Title::of(page.run, None) }
+    /// Returns the SVG file of a film's latest shot.
+    async fn draw_slide(
+        &self,
+        film: &Film,
+        shot: &Shot,
+        palette: &Palette,
+        faces: &str,
+    ) -> Result<String, Failure> {
+        let page = film.page();
+        let slide = Slide::of(&page);
+        self.studio.show(&page, &slide, shot).await.ok_or(Failure::Cancelled)?;
+        let ring = self.studio.capture_ring(slide.emphasis.pointing.harm());
+        Ok(slide.draw(ring, &format!("{} / {}", shot.stop, self.count), palette, faces))
     }
 }

@@ -146,11 +146,12 @@ fn a_story_becomes_a_gif_that_the_browser_decodes_and_a_handout() {
         page.click_button("Print a handout").await;
         page.wait_until("window.printed == 1").await;
         page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await;
-        let printed: String = page.eval("return document.body.innerText.replace(/\\s+/g, ' ')", vec![]).await;
-        assert!(
-            printed.contains(&format!("1. A leader 2. {CAPTION}")) && !printed.contains("Share"),
-            "{printed}"
-        );
+        let printed: String = page.eval("return document.body.innerText", vec![]).await;
+        assert!(!printed.contains("Share"), "{printed}");
+        let captions: Vec<String> = page
+            .eval("return [...document.querySelectorAll('.handout img')].map(it => it.alt)", vec![])
+            .await;
+        assert_eq!(captions[..2], ["1. A leader".to_string(), format!("2. {CAPTION}")]);
         let pictures: usize = page
             .eval(
                 "return [...document.querySelectorAll('.handout img')].filter(it => it.width > 300).length",

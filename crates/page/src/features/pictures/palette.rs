@@ -1,6 +1,4 @@
-//! The colours of exported pictures. A test keeps them equal to `styles/tokens.css`.
-
-use crate::raft::Term;
+//! The colours of exported pictures. A test keeps them equal to those of the stylesheets.
 
 /// The colours of a theme.
 #[derive(Debug, PartialEq, Eq)]
@@ -9,8 +7,8 @@ pub struct Palette {
     pub surface: &'static str,
     /// The background of cards.
     pub raised: &'static str,
-    /// The background of recessed areas.
-    pub sunk: &'static str,
+    /// The band behind the saved entries.
+    pub fold: &'static str,
     /// Text and outlines.
     pub ink: &'static str,
     /// Secondary text.
@@ -27,7 +25,7 @@ pub struct Palette {
 pub(crate) const LIGHT: Palette = Palette {
     surface: "#fbfaf7",
     raised: "#ffffff",
-    sunk: "#f1efe9",
+    fold: "#efede7",
     ink: "#15181d",
     ink_2: "#4a505a",
     ink_3: "#636a75",
@@ -42,7 +40,7 @@ pub const PAPER: Palette = Palette { surface: "#ffffff", ..LIGHT };
 pub(crate) const DARK: Palette = Palette {
     surface: "#0f1215",
     raised: "#171b20",
-    sunk: "#0a0c0e",
+    fold: "#262c34",
     ink: "#eef0f2",
     ink_2: "#b4bac3",
     ink_3: "#8b929d",
@@ -62,16 +60,16 @@ pub fn for_theme(dark: bool) -> &'static Palette {
     if dark { &DARK } else { &LIGHT }
 }
 
-/// Returns the fill and text colour of a term.
-pub(crate) fn term_colours(term: Term) -> (&'static str, &'static str) {
-    crate::story::colours::term_colours(term)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::Term;
+    use crate::story::colours::term_colours;
 
-    const TOKENS: &str = include_str!("../../../../../styles/tokens.css");
+    const TOKENS: &str = concat!(
+        include_str!("../../../../../styles/tokens.css"),
+        include_str!("../../../../../styles/logs.css")
+    );
 
     #[test]
     fn the_colours_are_those_of_the_stylesheet() {
@@ -82,7 +80,7 @@ mod tests {
         let pairs = [
             ("surface", LIGHT.surface, DARK.surface),
             ("raised", LIGHT.raised, DARK.raised),
-            ("sunk", LIGHT.sunk, DARK.sunk),
+            ("fold", LIGHT.fold, DARK.fold),
             ("ink", LIGHT.ink, DARK.ink),
             ("ink-2", LIGHT.ink_2, DARK.ink_2),
             ("ink-3", LIGHT.ink_3, DARK.ink_3),

@@ -42,8 +42,8 @@ fn parse_numbers(text: &str) -> Vec<f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::pictures::palette::term_colours;
     use crate::raft::Term;
+    use crate::story::colours::term_colours;
 
     #[test]
     fn colours_become_hexadecimal_with_a_separate_opacity() {

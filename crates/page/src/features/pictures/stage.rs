@@ -1,104 +1,51 @@
-//! Draws the picture for slides: the ring at the left, the logs and the data at the right.
+//! Draws the whole stage: the ring at the left, and the logs and the data at the right. A story's caption is above them, and
+//! the red line under them.
 
-use crate::features::pictures::logs::{self, FONT_SIZE};
+use crate::base::emphasis::Emphasis;
 use crate::features::pictures::palette::Palette;
-use crate::features::pictures::{Drawing, escape_xml, slide};
+use crate::features::pictures::text::{BOLD, Paragraph, write};
+use crate::features::pictures::{Drawing, data, logs};
 use crate::model::page::RunPage;
-use crate::recording::Frame;
-use crate::store::shown;
-use crate::story::data::{Data, Sight};
 use crate::story::harm::write_red_line;
-use crate::words::count_letters;
 use crate::words::language::phrase;
 
-const MAX_DATA_LINES: usize = 8;
-const MAX_LETTERS: usize = 36;
-/// The greatest width of the logs, in characters, with which a slide needn't shrink.
-const MAX_PROJECTED_LETTERS: usize = 53;
-const ROW_HEIGHT: f64 = 30.0;
-/// The width of a character of a key or a value.
-const LETTER_WIDTH: f64 = 10.8;
-const MARGIN: f64 = 16.0;
+const HEADING_HEIGHT: i32 = 36;
+const MARGIN: i32 = 16;
+const MAX_TEXT_HEIGHT: i32 = 140;
 
-/// Puts a ring that was copied from the page beside the logs and the data of a frame.
-pub fn drawing(ring: &Drawing, page: &RunPage, palette: &Palette) -> Drawing {
-    draw(ring, page, palette, logs::MAX_LETTERS)
-}
-
-/// Draws the same for a slide. As in the presenter view, long logs are shortened, so that the type stays large.
-pub fn for_projector(ring: &Drawing, page: &RunPage, palette: &Palette) -> Drawing {
-    draw(ring, page, palette, MAX_PROJECTED_LETTERS)
-}
-
-fn draw(ring: &Drawing, page: &RunPage, palette: &Palette, log_letters: usize) -> Drawing {
-    let logs = logs::draw(page, palette, log_letters, true);
-    let data = data_table(page.run.timeline.frame(), palette);
-    let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
-    let height = ring.height.max(data_top + data.height);
-    let place = |part: &Drawing, x: f64, y: f64| {
-        format!(
-            r#"<svg x="{x}" y="{y}" width="{}" height="{}">{}</svg>"#,
-            part.width, part.height, part.marks
-        )
+/// Puts a ring that was copied from the page beside the logs and the data of the page's present.
+pub fn drawing(ring: &Drawing, page: &RunPage, caption: Option<&str>, palette: &Palette) -> Drawing {
+    let frame = page.run.timeline.frame();
+    let emphasis = Emphasis { shows_ring: true, ..Emphasis::of(page) };
+    let logs = logs::draw(page, &emphasis, None, palette).drawing;
+    let data = data::draw(frame, palette);
+    let width = ring.width + logs.width.max(data.width);
+    let fit =
+        |text: &str| Paragraph::fit(text, &emphasis.pointing, 26, width as i32 - 3 * MARGIN, MAX_TEXT_HEIGHT);
+    let place = |Drawing { marks, width, height }: &Drawing, x: i32, y: i32| {
+        format!(r#"<svg x="{x}" y="{y}" width="{width}" height="{height}">{marks}</svg>"#)
     };
-    let heading = |words: &str, y: f64| {
-        let (x, ink) = (ring.width + MARGIN, palette.ink);
-        format!(
-            r#"<text x="{x}" y="{}" font-size="20" font-weight="600" fill="{ink}">{}</text>"#,
-            y - 8.0,
-            escape_xml(words)
-        )
-    };
-    let marks = [
-        place(ring, 0.0, (height - ring.height) / 2.0),
-        heading(phrase!("log.title").text(), ROW_HEIGHT),
-        place(&logs, ring.width, ROW_HEIGHT),
-        heading(phrase!("data.title").text(), data_top),
-        place(&data, ring.width, data_top),
-    ];
-    let stage = Drawing { marks: marks.concat(), width: ring.width + logs.width.max(data.width), height };
-    match write_red_line(
-        &page.run.timeline.frame().cluster,
-        &page.run.timeline.frame().violations,
-        page.run.timeline.player().events(),
-    ) {
-        Some(line) => slide::with_red_line(&stage, &line, palette),
-        None => stage,
+
+    let mut marks = String::new();
+    let mut top = 0;
+    if let Some(caption) = caption.map(fit) {
+        marks += &caption.draw_pointing(MARGIN, 0, &emphasis.pointing, palette);
+        top = caption.height() + MARGIN;
     }
-}
-
-/// Draws the verdict, and a line for each value. A value that some servers lack names those that hold it.
-fn data_table(frame: &Frame, Palette { ink, .. }: &Palette) -> Drawing {
-    let sight = Sight { lines: MAX_DATA_LINES, ..Sight::default() };
-    let data = Data::of(&frame.cluster, !frame.violations.is_empty(), &sight);
-    let label = |x: f64, row: usize, style: &str, words: &str| {
-        let y = ROW_HEIGHT * (row as f64 + 0.5) + 5.0;
-        format!(
-            r#"<text x="{x}" y="{y}" font-size="{FONT_SIZE}" fill="{ink}" {style}>{}</text>"#,
-            escape_xml(words)
-        )
-    };
-    let mut marks = label(MARGIN, 0, r#"font-weight="600""#, &data.verdict);
-    let mut width = MARGIN + slide::text_width(&data.verdict, FONT_SIZE);
-    for (line, row) in data.lines.iter().zip(1..) {
-        let words = match &line.value {
-            Some(value) => shown::assignment(&line.key, value, MAX_LETTERS, &data.keys()),
-            None => format!("{} ({})", shown::key(&line.key, MAX_LETTERS / 2, &data.keys()), line.remark),
-        };
-        let words = shown::cut(&words, MAX_LETTERS);
-        let names = Vec::from_iter(data.name_holders(line).into_iter().map(|(names, _)| names)).join(", ");
-        let x = 2.0 * MARGIN + count_letters(&words) as f64 * LETTER_WIDTH;
-        marks += &label(MARGIN, row, r#"font-family="JetBrains Mono, monospace""#, &words);
-        marks += &label(x, row, r#"font-weight="600""#, &names);
-        width = width.max(x + slide::text_width(&names, FONT_SIZE));
+    let left = ring.width as i32;
+    let mut y = top;
+    for (heading, part) in [(phrase!("log.title"), &logs), (phrase!("data.title"), &data)] {
+        marks += &write(left + MARGIN, y + HEADING_HEIGHT / 2, 20, palette.ink, BOLD, heading.text());
+        marks += &place(part, left, y + HEADING_HEIGHT);
+        y += HEADING_HEIGHT + part.height as i32 + MARGIN;
     }
-    let last = if data.has_more {
-        "…"
-    } else if data.key_count == 0 {
-        phrase!("data.empty").text()
-    } else {
-        ""
-    };
-    marks += &label(MARGIN, data.lines.len() + 1, "", last);
-    Drawing { marks, width: width + MARGIN, height: ROW_HEIGHT * (data.lines.len() + 2) as f64 }
+    let mut bottom = y.max(top + ring.height as i32);
+    marks += &place(ring, 0, (top + bottom - ring.height as i32) / 2);
+    if let Some(line) = write_red_line(&frame.cluster, &frame.violations, page.run.timeline.player().events())
+    {
+        let line = fit(&line);
+        marks += &line.draw(MARGIN, bottom, palette.alarm(), BOLD);
+        bottom += line.height();
+    }
+    Drawing { marks, width, height: bottom.into() }
 }

@@ -6,11 +6,16 @@ use super::pointing;
 use crate::base::emphasis::Emphasis;
 use crate::features::slide::{self, SlideSubject};
 use crate::model::page::{Page, RunPage};
+use crate::story::pointing::Pointing;
 
 impl Emphasis {
     pub fn of(page: &RunPage) -> Emphasis {
         let pointing = Rc::new(pointing::of(page));
         let subject = slide::is_open(page).then(|| SlideSubject::choose(page, &pointing));
+        Emphasis::with_subject(pointing, subject)
+    }
+
+    fn with_subject(pointing: Rc<Pointing>, subject: Option<SlideSubject>) -> Emphasis {
         Emphasis {
             pointing,
             is_slide: subject.is_some(),
@@ -18,6 +23,18 @@ impl Emphasis {
             shows_logs: subject.is_none_or(SlideSubject::has_logs),
         }
     }
+}
+
+/// Returns the subject and the emphasis of a slide in a handout or an animation. Such a slide has the cluster in place of a
+/// close-up or the History.
+pub(crate) fn of_saved_slide(page: &RunPage) -> (SlideSubject, Emphasis) {
+    let pointing = Rc::new(pointing::of(page));
+    let subject = if page.screen.is_chart_subject {
+        SlideSubject::OverTime
+    } else {
+        slide::choose_parts(page, &pointing)
+    };
+    (subject, Emphasis::with_subject(pointing, Some(subject)))
 }
 
 /// Returns what gets the slide's room; `None` unless the page is a slide.

@@ -6,7 +6,10 @@ use super::story::demo;
 use super::*;
 use crate::features::be_a_server::state::PracticeAction;
 use crate::features::guide::stops;
+use crate::features::pictures::Drawing;
 use crate::features::pictures::find_fragment;
+use crate::features::pictures::palette::LIGHT;
+use crate::features::pictures::slide::{Part, Slide};
 use crate::features::runs::loading;
 use crate::model::action::{Action, Command, OpenAction};
 use crate::model::input::Input;
@@ -79,6 +82,49 @@ fn a_handout_has_the_stops_of_its_range_as_the_animation_rests_at_them() {
             stops::of_notes(&model.run_page()).0.list.into_iter().map(|stop| stop.title).collect();
         assert_eq!(rests.into_iter().map(|(shot, _)| shot.caption).collect::<Vec<_>>(), titles[1..3]);
     }
+}
+
+/// Returns the slides of a script's handout. The word "RING" stands for the ring.
+fn draw_handout(script: &str) -> Vec<String> {
+    let mut model = new_model();
+    update(&mut model, OpenAction::Text { name: "Demo".into(), text: Ok(script.into()) });
+    let count = film::count_stops(&model.run_page());
+    let mut film = Film::new(&film::copy_story(&model.run_page()), 1..=count, Medium::Handout);
+    let mut slides = Vec::new();
+    while let Some(progress) = film.next_shot() {
+        let page = film.page();
+        let slide = Slide::of(&page);
+        let ring = slide.ring_room().map(|room| Part {
+            drawing: Drawing { marks: "RING".into(), width: room.width.into(), height: room.height.into() },
+            harmed: None,
+        });
+        slides.extend(progress.is_ready().then(|| slide.draw(ring, "1 / 1", &LIGHT, "")));
+    }
+    slides
+}
+
+#[test]
+fn a_handout_has_each_stops_subject_and_its_harm() {
+    let slides = draw_handout(
+        "cluster 3\nset timers=off fsync=0ms\nbreak vote-for-fresh-log\ntimeout S1\nsettle\nnote \"S1 leads\"\n\
+         partition S1 S2 | S3\nSET x 1\nsettle\nnote \"x = 1 is saved\"\n\
+         heal\ntimeout S3\nsettle\nnote \"S3 leads\"",
+    );
+    let list_slides_with = |words: &str| Vec::from_iter((0..3).filter(|nth| slides[*nth].contains(words)));
+    assert_eq!(list_slides_with("RING"), [0, 1]);
+    assert_eq!(list_slides_with(">index<"), [1, 2]);
+    assert_eq!(list_slides_with(">c1 was told OK.<"), [2]);
+    assert_eq!(list_slides_with(LIGHT.alarm()), [2]);
+    assert_eq!(list_slides_with(">Rule off: "), [0, 1, 2]);
+}
+
+#[test]
+fn long_logs_do_not_shrink_a_slide() {
+    let slides = draw_handout(&format!(
+        "timeout S1\nrun 100ms\n{}note \"The logs\"",
+        "INCR visits\nrun 100ms\n".repeat(40)
+    ));
+    assert!(slides[0].contains(">index<") && !slides[0].contains("scale(0."), "{}", slides[0]);
 }
 
 #[test]
