@@ -7,8 +7,9 @@
 use crate::features::lessons::show;
 use crate::features::lessons::stage;
 use crate::lesson::Goal;
-use crate::lesson::data::{Lesson, Part, Step};
+use crate::lesson::data::{Ask, Choice, Lesson, Part, Step};
 use crate::lesson::stage::begins_new_run;
+use crate::lesson::view::{View, ViewBlock};
 use crate::raft::ServerId;
 use crate::recording::Player;
 use crate::words::language::phrase;
@@ -36,6 +37,11 @@ pub(crate) fn rename_servers(lesson: &Lesson, step: usize, variant: u32) -> Opti
     let mut renamed = lesson.clone();
     renamed.steps.truncate(step + 1);
     renamed.steps[first..].iter_mut().try_for_each(|step| rotation.rename_step(step))?;
+    renamed
+        .steps
+        .iter_mut()
+        .filter_map(|step| step.view.as_mut())
+        .for_each(|view| rotation.rename_view(view));
     for seed in 1..=MAX_SEEDS {
         renamed.steps[first].show = with_seed(&renamed.steps[first].show, seed);
         if play_question(&renamed, step, Some(rotation)).is_some_and(|(outcome, _)| outcome == original) {
@@ -154,20 +160,25 @@ impl Rotation {
         *script = script.lines().map(limit).collect();
     }
 
+    /// Names every field, so that the compiler asks whether a new one can hold a server's name.
     fn rename_step(self, step: &mut Step) -> Option<()> {
-        [&mut step.title, &mut step.html, &mut step.notes]
+        // The caller renames the views, because a step can keep the view of an earlier run.
+        let Step { id: _, title, html, show, view: _, cues, part, notes, seconds: _ } = step;
+        [title, html, notes]
             .into_iter()
+            .chain(cues.iter_mut().flatten())
             .for_each(|text| self.rename_text(text));
-        self.rename_script(&mut step.show);
-        match &mut step.part {
+        self.rename_script(show);
+        match part {
             Part::Read | Part::Challenge(_) => {}
+            // A review plays only the solution of an earlier task.
             Part::Do(task) => self.rename_script(&mut task.solution),
-            Part::Ask(ask) => {
-                self.rename_text(&mut ask.html);
-                self.rename_script(&mut ask.reveal);
-                for choice in &mut ask.choices {
-                    choice.why.iter_mut().chain([&mut choice.html]).for_each(|text| self.rename_text(text));
-                    for goal in &mut choice.when {
+            Part::Ask(Ask { html, by: _, choices, reveal, cues }) => {
+                cues.iter_mut().chain([html]).for_each(|text| self.rename_text(text));
+                self.rename_script(reveal);
+                for Choice { html, is_right: _, when, misconception: _, why } in choices {
+                    why.iter_mut().chain([html]).for_each(|text| self.rename_text(text));
+                    for goal in when {
                         self.rename_text(&mut goal.said.text);
                         *goal = Goal::try_from(goal.said.clone()).ok()?;
                     }
@@ -175,5 +186,13 @@ impl Rotation {
             }
         }
         Some(())
+    }
+
+    fn rename_view(self, block: &mut ViewBlock) {
+        self.rename_text(&mut block.point);
+        match &mut block.view {
+            View::Inside(server) => server.0 = self.apply(server.0),
+            View::Ring | View::History => {}
+        }
     }
 }
