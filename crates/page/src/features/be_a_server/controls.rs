@@ -7,6 +7,7 @@ use crate::features::be_a_server::{record, start};
 use crate::features::lessons::LoadState;
 use crate::features::lessons::course::Achievement;
 use crate::features::puzzles::state::Disclosure;
+use crate::features::share::assignment::{self, Reveal};
 use crate::features::story::failure::case_story;
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Role, Story};
@@ -15,7 +16,6 @@ use crate::model::notice::Notice;
 use crate::model::press::{Focus, KeyPress};
 use crate::model::run::Run;
 use crate::recording::Player;
-use crate::recording::link::locks::Lock;
 use crate::timeline::seek::BEGINNING;
 use crate::words::language::{Phrase, phrase};
 
@@ -101,9 +101,11 @@ pub fn turn(round: &mut Round, cx: &mut Context, direction: Direction) {
             round.go_back();
             round.sync(&cx.visitor.course);
         }
-        Direction::Onward if is_hidden && !cx.visitor.locks.has(Lock::Solutions) => {
-            round.disclose(Disclosure::Revealed);
-        }
+        Direction::Onward if is_hidden => match assignment::decide_reveal(cx) {
+            Reveal::Show => round.disclose(Disclosure::Revealed),
+            Reveal::Wait => {}
+            Reveal::Skip => update(round, cx, PracticeAction::Next),
+        },
         Direction::Onward if has_unseen_mistake(round, cx.surface.asks_class()) => {
             update(round, cx, PracticeAction::Watch)
         }

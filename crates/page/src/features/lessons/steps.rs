@@ -19,6 +19,7 @@ use crate::features::lessons::{
 };
 use crate::features::result_codes::state::VERIFY_FRAGMENT;
 use crate::features::runs::autosave;
+use crate::features::share::assignment::{self, Reveal};
 use crate::features::story::notes;
 use crate::lesson::data::{Lesson, Part, Sheet};
 use crate::lesson::stage::begins_new_run;
@@ -30,7 +31,6 @@ use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::recording::Player;
-use crate::recording::link::locks::{Lock, Locks};
 use crate::story::turning::stops::{Position, moment_of};
 use crate::timeline::playback::Pause;
 use crate::timeline::segment::Segment;
@@ -99,8 +99,7 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
             return explain(lesson, cx, part);
         }
         LessonAction::Next if has_clicker || lesson.is_staged() && lesson.at.has_more_notes => {
-            advance_within_step(run, lesson, cx.visitor.locks)
-                .unwrap_or_else(|| find_next(lesson, &cx.visitor.course))
+            advance_within_step(run, lesson, cx).unwrap_or_else(|| find_next(lesson, &cx.visitor.course))
         }
         LessonAction::Next => find_next(lesson, &cx.visitor.course),
         // The clicker must find its way back from the run of a lecture's puzzle.
@@ -168,7 +167,7 @@ fn explain(lesson: &mut Rc<LessonState>, cx: &mut Context, part: Explanation) {
 
 /// Advances within a step: through its notes, and for a presenter's clicker on to its end, then to the answer or the
 /// solution. Returns `None` if nothing is left to show.
-fn advance_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, locks: Locks) -> Option<Sequel> {
+fn advance_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) -> Option<Sequel> {
     let asks = matches!(lesson.step().map(|step| &step.part), Some(Part::Ask(_)));
     let at = &lesson.at;
     let is_unsolved = lesson.has_solution() && at.reached.is_none() && at.solution != SolutionState::Played;
@@ -176,10 +175,14 @@ fn advance_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, locks: Locks
         true if run.timeline.playback().playing => run.timeline.play_on(None),
         true => run.timeline.playback_mut().play(),
         false if asks && at.answer == AnswerState::Open => return Some(answers::reveal(lesson)),
-        false if is_unsolved && !locks.has(Lock::Solutions) => {
-            Rc::make_mut(lesson).at.solution = SolutionState::Played;
-            return Some(Sequel::Play);
-        }
+        false if is_unsolved => match assignment::decide_reveal(cx) {
+            Reveal::Show => {
+                Rc::make_mut(lesson).at.solution = SolutionState::Played;
+                return Some(Sequel::Play);
+            }
+            Reveal::Wait => {}
+            Reveal::Skip => return None,
+        },
         false => return None,
     }
     Some(Sequel::Nothing)

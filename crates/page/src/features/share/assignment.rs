@@ -40,6 +40,29 @@ pub(crate) fn show_refusal(notice: &mut Option<Notice>, refusal: Refusal) {
     }
 }
 
+/// What *Next* does when it comes to a solution or an answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Reveal {
+    Show,
+    /// Nothing, because the page has only just said that solutions are locked.
+    Wait,
+    Skip,
+}
+
+/// Decides whether *Next* shows a solution. A lecturer may not expect the lock, so their first press only reports it.
+pub(crate) fn decide_reveal(cx: &mut Context) -> Reveal {
+    if !cx.visitor.locks.has(Lock::Solutions) {
+        return Reveal::Show;
+    }
+    let text = Refusal::Lock(Lock::Solutions).into_reason();
+    let is_lecturing = cx.surface.has_clicker() || cx.lecture.is_on();
+    if !is_lecturing || cx.screen.notice.take_if(|notice| notice.text == text).is_some() {
+        return Reveal::Skip;
+    }
+    cx.screen.notice = Some(Notice { text, offer: None });
+    Reveal::Wait
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
