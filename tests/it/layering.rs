@@ -57,7 +57,8 @@ const UI_LAYERS: &[(&str, &[&str])] = &[
 ];
 
 /// The folders of `crates/page` in their order. A folder may use only those in its own row and in earlier rows.
-const STATE_FOLDERS: [&[&str]; 4] = [&["stored"], &["base"], &["timeline", "features", "model"], &["shell"]];
+const STATE_FOLDERS: [&[&str]; 5] =
+    [&["stored"], &["base"], &["timeline"], &["features", "model"], &["shell"]];
 
 /// The maximum number of files that may all reach each other through their imports.
 const MAX_CYCLE_FILES: usize = 20;
