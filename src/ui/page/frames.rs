@@ -107,7 +107,7 @@ impl FrameScheduler {
             let until_step = (CLOCK_STEP - run.timeline.now().0 % CLOCK_STEP) as f64 / clock.rate;
             // While the History is shown, don't wait for the next step of the clock: the page scrolls the History
             // itself in each frame, without the browser's animations.
-            let until_step = if run.viewport.scene.is_some() { 0.0 } else { until_step };
+            let until_step = if run.viewport.scene().is_some() { 0.0 } else { until_step };
             until_step.max(MIN_INTERVAL).min(run.timeline.until_next() / 1_000.0)
         })
     }

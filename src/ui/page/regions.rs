@@ -133,7 +133,7 @@ impl App {
             ("tells-harm", guide::is_about_harm(page)),
             ("needs-headline", is_refusal || is_broken || awaits_play || page.is_away()),
             ("is-stepping", page.run.timeline.shows_event()),
-            ("guesses", page.run.inside.guesses_first),
+            ("guesses", page.run.inside.guesses_first()),
             ("has-remark", has_remark),
             ("awaits-answer", self.awaits_answer(page.run)),
             ("awaits-play", awaits_play),
@@ -167,7 +167,7 @@ impl App {
             <>
                 if page.has_menu() { { menu::view(page, &self.send) } }
                 if page.shows_history() {
-                    <div class="picture-controls">{ view::history::tools::view(page.run.viewport.level, &self.send) }</div>
+                    <div class="picture-controls">{ view::history::tools::view(page.run.viewport.level(), &self.send) }</div>
                 } else if page.shows_chart() {
                     <div class="picture-controls">{ view::chart::tools(&self.send) }</div>
                 }
@@ -263,7 +263,7 @@ impl App {
                             if let Some(subject) = slide { { view::slide::footer::asides(page, subject, send) } }
                         </section>
                         <div class={classes!("cluster", options_class)} oncontextmenu={menu::expand_on_right_click(send)}>
-                            if page.run.viewport.scene.is_some() { { view::history::view(page, send) } } else if page.run.chart.scene.is_some() { { view::chart::view(page, send) } } else {
+                            if page.run.viewport.scene().is_some() { { view::history::view(page, send) } } else if page.run.chart.scene().is_some() { { view::chart::view(page, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={ring.frame.clone()} now={ring.now} selection={page.run.selection} select={self.select.clone()}
                                 say={self.on_statement.clone()} reduced_motion={page.run.timeline.playback().reduced_motion} blink={page.run.timeline.min_visible_flight()} present={page.surface.has_large_type()}

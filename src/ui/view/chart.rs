@@ -66,7 +66,7 @@ enum Pointer {
 /// Draws the chart, if the model shows it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let Some(scene) = page.run.chart.scene.clone().map(SharedScene) else { return Html::default() };
+    let Some(scene) = page.run.chart.scene().cloned().map(SharedScene) else { return Html::default() };
     let min_scale =
         if page.surface.has_large_type() { PRESENTED_SCALE * page.visitor.text_size.scale() } else { 1.0 };
     html! { <ClientsChart {scene} {min_scale} send={send.clone()} /> }

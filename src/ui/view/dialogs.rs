@@ -116,7 +116,9 @@ fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) 
                 send,
             ),
         ),
-        Overlay::Comparison if let Some(percent) = page.run().and_then(|run| run.comparison_progress()) => {
+        Overlay::Comparison
+            if let Some(percent) = page.run().and_then(|run| run.compare.progress(&run.timeline)) =>
+        {
             return compare::progress(percent, send);
         }
         Overlay::Comparison => {

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::guide::stops::state::Stops;
-use crate::ui::state::features::inside;
 use crate::ui::state::features::slide::{is_open as is_slide, name_rules_off, shows_close_up};
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::layout::Narrator;
@@ -54,9 +53,9 @@ fn notes(page: &RunPage, send: &Callback<Msg>) -> Html {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_guess(page: &RunPage, send: &Callback<Msg>) -> Option<Html> {
     let run = page.run;
-    let close_up = inside::current(run).filter(|_| run.inside.guesses_first && shows_close_up(page))?;
+    let close_up = run.close_up().filter(|_| run.inside.guesses_first() && shows_close_up(page))?;
     let mut stops = stops::untitled(Action::Escape);
-    stops.title = match run.inside.uncovered {
+    stops.title = match run.inside.uncovered() {
         Some(_) => format!("{} {}", close_up.server, phrase!("inside.guess.how")),
         None => phrase!("slide.decided", s = close_up.server).to_string(),
     };

@@ -66,7 +66,7 @@ impl PartialEq for SharedScene {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let viewport = &page.run.viewport;
-    let Some(scene) = viewport.scene.clone().map(SharedScene) else { return Html::default() };
+    let Some(scene) = viewport.scene().cloned().map(SharedScene) else { return Html::default() };
     let away = viewport
         .offscreen_side()
         .map(|side| (side, page.run.timeline.now().0 as f64 / page.run.timeline.latest().0.max(1) as f64));

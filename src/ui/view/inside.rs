@@ -22,7 +22,6 @@ use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::auto_scroll::scroll_into_view;
-use crate::ui::state::features::inside;
 use crate::ui::state::features::inside::state::InsideAction;
 use crate::ui::state::features::slide::shows_close_up;
 use crate::ui::state::features::stage::action_list;
@@ -40,7 +39,7 @@ use crate::words::language::{Phrase, phrase};
 use crate::{story, words};
 
 pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let Some(close_up) = inside::current(page.run) else {
+    let Some(close_up) = page.run.close_up() else {
         return match page.run.selection {
             Some(_) => details(page.run.selection, page, send),
             None => servers::view(&page.run.timeline.frame().cluster, page.is_asking(), send),
@@ -48,7 +47,7 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     };
     let state = &page.run.inside;
     let flight =
-        state.valid_at.and_then(|it| page.run.timeline.frame().cluster.network.in_flight.get(&it.message?));
+        state.awaited_message().and_then(|id| page.run.timeline.frame().cluster.network.in_flight.get(&id));
     let more = || {
         html! {
             <>
@@ -65,9 +64,9 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         <>
             <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!page.run.timeline.playback().playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
                 if is_slide {
-                    { slide::Decision { close_up, cluster: &page.run.timeline.frame().cluster, uncovered: state.uncovered, mistake: state.mistake, send }.view() }
+                    { slide::Decision { close_up, cluster: &page.run.timeline.frame().cluster, uncovered: state.uncovered(), mistake: state.mistake(), send }.view() }
                 } else {
-                <Decision close_up={close_up.clone()} moment={Moment(page.run.timeline.frame().clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+                <Decision close_up={close_up.clone()} moment={Moment(page.run.timeline.frame().clone())} uncovered={flight.map(|_| 0).or(state.uncovered())} mistake={state.mistake()} {is_earlier} is_quiet_since={state.is_quiet_since()} send={send.clone()} />
                 }
             </div>
             if let Some(flight) = flight.filter(|_| page.screen.section().is_none()) {
@@ -76,7 +75,7 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
             { fold(Section::More, phrase!("menu.more").text(), page, send, more) }
             <div class="decision-controls">
                 if matches!(page.role, Role::FreePlay) && !is_slide { { button("link-button", phrase!("inside.all").text(), InsideAction::Show(None).into(), send) } }
-                <button class="btn plain" role="switch" aria-checked={state.guesses_first.to_string()} onclick={send_on_click(InsideAction::SwitchGuessing.into(), send)}>
+                <button class="btn plain" role="switch" aria-checked={state.guesses_first().to_string()} onclick={send_on_click(InsideAction::SwitchGuessing.into(), send)}>
                     <i class="switch"></i>{ phrase!("inside.guess").text() }
                 </button>
                 // A slide's own Back and Next do the same.
@@ -91,11 +90,11 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
 
 /// Returns the label of the button that goes on.
 pub(crate) fn name_next(run: &Run, close_up: &CloseUp) -> Phrase {
-    match run.inside.uncovered {
-        _ if run.inside.valid_at.is_some_and(|it| it.message.is_some()) => phrase!("inside.arrive"),
+    match run.inside.uncovered() {
+        _ if run.inside.awaited_message().is_some() => phrase!("inside.arrive"),
         Some(count) if count < close_up.count_answers() => phrase!("inside.uncover"),
         Some(_) => phrase!("inside.happen"),
-        None if run.inside.guesses_first => phrase!("inside.guess.next"),
+        None if run.inside.guesses_first() => phrase!("inside.guess.next"),
         None => phrase!("inside.next", s = close_up.server),
     }
 }

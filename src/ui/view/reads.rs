@@ -40,9 +40,9 @@ pub fn ReadComparison(props: &Props) -> Html {
         ToolAction::ReadKey(field.value()).into()
     });
     let comparison = &props.comparison;
-    let past = comparison.at != props.moment.cluster.now;
-    let time = words::format_rounded_time(comparison.at);
-    let when = match comparison.tried.is_empty() {
+    let past = comparison.tried_at() != props.moment.cluster.now;
+    let time = words::format_rounded_time(comparison.tried_at());
+    let when = match comparison.results().is_empty() {
         true => phrase!("reads.help").to_string(),
         false if past => phrase!("reads.asked.past", time = time).to_string(),
         false => phrase!("reads.asked", time = time).to_string(),
@@ -52,11 +52,11 @@ pub fn ReadComparison(props: &Props) -> Html {
             <h3>{ phrase!("reads.title").text() }</h3>
             <form onsubmit={compare}>
                 <label for="read-key">{ "GET" }</label>
-                <input id="read-key" type="text" value={comparison.key.clone()} oninput={typed} autocomplete="off" spellcheck="false" />
+                <input id="read-key" type="text" value={comparison.key().to_string()} oninput={typed} autocomplete="off" spellcheck="false" />
                 <button class="btn">{ phrase!("reads.compare").text() }</button>
             </form>
             <p>{ when }</p>
-            <ul>{ for comparison.tried.iter().map(result_view) }</ul>
+            <ul>{ for comparison.results().iter().map(result_view) }</ul>
         </section>
     }
 }

@@ -108,7 +108,7 @@ fn content(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<
         }
         Tool::Figures => figures::view(page, send),
         Tool::Branches => html! {
-            <div class="panel">{ branches::draw(&page.run.branches, page.visit.can_undo_and_redo(page.is_own()), page.run.timeline.player().recording().ever_broken(), send) }<p role="status">{ sentence(&page.run.comparison_error) }</p></div>
+            <div class="panel">{ branches::draw(&page.run.branches, page.visit.can_undo_and_redo(page.is_own()), page.run.timeline.player().recording().ever_broken(), send) }<p role="status">{ sentence(page.run.compare.error()) }</p></div>
         },
         Tool::Editor => log_editor::view(page, send),
         Tool::Data => data::view(page, send),

@@ -30,7 +30,6 @@ use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::probes::Probes;
 use crate::ui::state::features::commands::transcript;
-use crate::ui::state::features::inside;
 use crate::ui::state::features::inside::state::InsideAction;
 use crate::ui::state::features::runs::saved_run;
 use crate::ui::state::features::share::state::ShareAction;
@@ -129,16 +128,20 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("menu", words) => return use_menu(model, words),
         ("why", party) => return Some(views::explain_party(&model.run_page(), party)),
         ("inside", server) => {
-            model.with_run(|run, _, cx| inside::open(run, cx.screen, parse_server(server)));
-            model.with_run(|run, role, cx| inside::sync(run, role, cx, None));
+            model.with_run(|run, _, cx| run.step_inside(cx.screen).open(parse_server(server)));
+            model.with_run(|run, role, cx| {
+                run.inside.sync(&run.timeline, run.selection, role, cx.screen, None)
+            });
             return Some(views::close_up(model.run()));
         }
         ("next", "decision") => {
-            model.with_run(|run, _, cx| inside::update(run, cx, InsideAction::Step(Direction::Onward)));
+            model.with_run(|run, _, cx| {
+                run.step_inside(cx.screen).update(InsideAction::Step(Direction::Onward))
+            });
             return Some(views::close_up(model.run()));
         }
         ("guess", "first") => {
-            model.with_run(|run, _, cx| inside::update(run, cx, InsideAction::SwitchGuessing))
+            model.with_run(|run, _, cx| run.step_inside(cx.screen).update(InsideAction::SwitchGuessing))
         }
         ("select", "message") => {
             model.with_run(|run, _, _| {
@@ -153,7 +156,9 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
                     .copied()
                     .map(Selection::Message)
             });
-            model.with_run(|run, role, cx| inside::sync(run, role, cx, None));
+            model.with_run(|run, role, cx| {
+                run.inside.sync(&run.timeline, run.selection, role, cx.screen, None)
+            });
             return Some(views::close_up(model.run()));
         }
         ("roles", _) => return Some(views::roles_in_paper_words(model.run())),

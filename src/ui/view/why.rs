@@ -55,11 +55,14 @@ fn on_click(send: &Callback<Msg>, msg: ExplainAction) -> Callback<MouseEvent> {
 }
 
 fn answer(
-    OpenExplanation { request, why, news }: &OpenExplanation,
+    asked: &OpenExplanation,
     cluster: &Cluster,
     draw_repairs: &dyn Fn(&Diagnosis) -> Html,
     send: &Callback<Msg>,
 ) -> Html {
+    let request = asked.request();
+    let why = asked.why();
+    let news = asked.news();
     let diagnosis = why.explanation.clone().map(Diagnosis::from);
     let begun = why.event.is_none().then_some(match cluster.is_replay() {
         true => phrase!("why.older").text(),

@@ -18,3 +18,10 @@ pub enum Selection {
     Client(ClientId),
     Event(EventId),
 }
+
+impl Selection {
+    /// Returns the selected server, or the owner of the selected entry.
+    pub(crate) fn server(self) -> Option<ServerId> {
+        if let Selection::Server(id) | Selection::Entry(id, _) = self { Some(id) } else { None }
+    }
+}

@@ -20,6 +20,7 @@ use crate::model::panes::Pane;
 use crate::model::run::Run;
 use crate::raft::{Micros, Time};
 use crate::recording::Moment;
+use crate::timeline::Timeline;
 use crate::why::Subject;
 use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
@@ -49,7 +50,7 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
         cx.screen.open.set(Pane::Chart, is_subject);
     }
     if future::is_missing(&cx.page(run, role)) {
-        future::play_slice(run);
+        future::play_slice(&mut run.chart, &run.timeline);
     }
     if cx.page(run, role).shows_chart() {
         update_scene(run, role, cx, wall);
@@ -103,7 +104,8 @@ pub fn collect_record(page: &RunPage) -> ClientRecord {
     };
     record.advance_to(end);
     if matches!(page.role, Role::FreePlay)
-        && let Some(replayed) = future::find_record(page.run).filter(|it| it.until() > end)
+        && let Some(replayed) =
+            future::find_record(&page.run.chart, &page.run.timeline).filter(|it| it.until() > end)
     {
         record = replayed.clone();
     }
@@ -141,32 +143,29 @@ pub fn update(run: &mut Run, role: &Role, cx: &mut Context, action: ChartAction)
 }
 
 /// Goes to a moment of the chart, which may lie beyond the part of the run that its player has played.
-fn go_to(run: &mut Run, at: Time) {
-    run.timeline.seek(at);
-    run.timeline.finish_seek();
-    run.timeline.move_to(Moment::end_of(at));
+fn go_to(timeline: &mut Timeline, at: Time) {
+    timeline.seek(at);
+    timeline.finish_seek();
+    timeline.move_to(Moment::end_of(at));
 }
 
 /// Goes to the moment at which an outage began, and opens *Why?* for the event that began it.
 fn explain_outage(run: &mut Run, cx: &mut Context, outage: Outage) {
-    go_to(run, outage.time.from);
+    go_to(&mut run.timeline, outage.time.from);
     let events = run.timeline.player().events();
     let at_start = &events[events.partition_point(|event| event.at < outage.time.from)..];
     let Some(event) = at_start.iter().find(|event| Onset::of(event) == outage.onset).or(events.last()) else {
         return;
     };
     let subject = Subject::Event(event.id);
-    why::show_explanation(run, cx.screen, subject);
-    if let Some(open) = &mut run.explanation {
-        Rc::make_mut(open).request = words::describe_outage(&outage);
-    }
+    why::show_with_request(run, cx.screen, subject, words::describe_outage(&outage));
     run.chart.picked = None;
 }
 
 /// Goes to the moment at which a request ended, and opens *Why?* for it.
 fn explain_request(run: &mut Run, role: &Role, cx: &mut Context, request: Request) {
     let record = collect_record(&cx.page(run, role));
-    go_to(run, request.time().to);
+    go_to(&mut run.timeline, request.time().to);
     let cluster = &run.timeline.frame().cluster;
     let Some((id, sequence)) = request.call else {
         // No server knows of it yet. *Commands* says what it waits for.
@@ -178,10 +177,12 @@ fn explain_request(run: &mut Run, role: &Role, cx: &mut Context, request: Reques
     let subject = end.map_or(Subject::Client(id), |end| Subject::Event(end.event));
     let sentences =
         [words::describe_request(&request, cluster), words::describe_circumstances(&record, &request)];
-    why::show_explanation(run, cx.screen, subject);
-    if let Some(open) = &mut run.explanation {
-        Rc::make_mut(open).request = join_sentences(sentences.iter().filter(|sentence| !sentence.is_empty()));
-    }
+    why::show_with_request(
+        run,
+        cx.screen,
+        subject,
+        join_sentences(sentences.iter().filter(|sentence| !sentence.is_empty())),
+    );
     run.chart.picked = Some(request);
 }
 

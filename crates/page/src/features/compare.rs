@@ -12,18 +12,19 @@ pub mod what_if;
 use std::mem::discriminant;
 use std::rc::Rc;
 
+use crate::base::direction::Direction;
 use crate::chart::words::name_settings;
 use crate::compare::Comparer;
 use crate::features::commands::queue::state::Queue;
 use crate::features::compare::state::{
-    CompareAction, ComparedStop, ComparedView, OtherRun, PendingComparison, RunComparison,
+    Compare, CompareAction, ComparedStop, ComparedView, OtherRun, PendingComparison, RunComparison,
 };
+use crate::model::action::Action;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::layout::Picture;
-use crate::model::page::RunPage;
 use crate::model::run::Run;
-use crate::model::screen::Dialog;
+use crate::model::screen::{Dialog, Screen};
 use crate::raft::rules::Rule;
 use crate::raft::{Micros, Time};
 use crate::recording::Recording;
@@ -31,11 +32,10 @@ use crate::script::{self, Line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::stored::comparison::ComparisonBookmark;
+use crate::timeline::Timeline;
 use crate::timeline::job::{self, EVENTS_PER_BATCH, Job, MIN_FIRST_EVENTS};
 use crate::timeline::playback::Pause;
 use crate::words::language::{Phrase, Slot, phrase};
-
-pub(crate) use crate::features::compare::clock::steer;
 
 /// How far simulated runs are at least played beyond their last statement, so that its effect can be compared.
 const MIN_AFTERMATH: Micros = Micros::millis(1_000);
@@ -46,10 +46,10 @@ pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: CompareAction) 
         CompareAction::Branch(id) => OtherRun::Branch(id),
         CompareAction::With(line) => OtherRun::Changed(line.trim().into()),
         CompareAction::Step(_) | CompareAction::Seek(_) | CompareAction::First => {
-            return run.run_comparison.iter_mut().for_each(|both| Rc::make_mut(both).move_playhead(&msg));
+            return run.compare.shown.iter_mut().for_each(|both| Rc::make_mut(both).move_playhead(&msg));
         }
     };
-    run.comparison_error = begin(run, role, cx, other, None).err().unwrap_or_default();
+    run.compare.error = begin(run, role, cx, other, None).err().unwrap_or_default();
 }
 
 /// Begins to compare the open run with another. Does nothing if there is no such branch.
@@ -69,7 +69,15 @@ fn begin(
         true => own.latest.min(second.latest),
         false => latest.max(last_statement + MIN_AFTERMATH),
     };
+    let is_of_restarts = matches!(&other, OtherRun::Changed(line) if restarts::parse(line).is_some());
     let pending = PendingComparison {
+        view: match cx.page(run, role).layout().picture {
+            // The two restarts differ in what the clients see.
+            _ if is_of_restarts => ComparedView::Results,
+            Picture::History => ComparedView::Histories,
+            Picture::Chart => ComparedView::Results,
+            Picture::Ring | Picture::Logs | Picture::Puzzle => ComparedView::Rings,
+        },
         comparer: Comparer::new(runs, until, run.timeline.player().bound()).map_err(|why| why.to_string())?,
         names: [own.name, second.name],
         queues: [own.queue, second.queue],
@@ -79,33 +87,75 @@ fn begin(
         bookmark,
     };
     run.timeline.playback_mut().pause(Pause::Waiting);
-    run.run_comparison = None;
+    run.compare.shown = None;
     cx.screen.dialog = Some(Dialog::Comparison);
-    play_slice(run, role, cx, Box::new(pending), MIN_FIRST_EVENTS);
+    run.compare.play_slice(&mut run.timeline, Box::new(pending), MIN_FIRST_EVENTS);
     Ok(())
 }
 
-/// Does one frame's part of the comparison that is under way.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn run_slice(run: &mut Run, role: &Role, cx: &mut Context) {
-    run.timeline.set_job(None);
-    if let Some(pending) = run.pending_comparison.take() {
-        play_slice(run, role, cx, pending, EVENTS_PER_BATCH);
+impl Compare {
+    /// Does one frame's part of the comparison that is under way.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn continue_job(&mut self, timeline: &mut Timeline) {
+        timeline.set_job(None);
+        if let Some(pending) = self.pending.take() {
+            self.play_slice(timeline, pending, EVENTS_PER_BATCH);
+        }
     }
-}
 
-fn play_slice(
-    run: &mut Run,
-    role: &Role,
-    cx: &Context,
-    mut pending: Box<PendingComparison>,
-    min_events: u32,
-) {
-    match job::play_slice(run.timeline.stopwatch(), min_events, &mut |max| pending.comparer.advance(max)) {
-        true => run.run_comparison = Some(Rc::new(finish(&cx.page(run, role), *pending))),
-        false => {
-            run.timeline.set_job(Some(Job::Compare));
-            run.pending_comparison = Some(pending);
+    fn play_slice(&mut self, timeline: &mut Timeline, mut pending: Box<PendingComparison>, min_events: u32) {
+        if job::play_slice(timeline.stopwatch(), min_events, &mut |max| pending.comparer.advance(max)) {
+            self.shown = Some(Rc::new(finish(timeline.now(), *pending)));
+        } else {
+            timeline.set_job(Some(Job::Compare));
+            self.pending = Some(pending);
+        }
+    }
+
+    /// Returns how far the two runs have been played, in percent; `None` unless that is under way.
+    pub fn progress(&self, timeline: &Timeline) -> Option<u64> {
+        let pending = self.pending.as_ref().filter(|_| matches!(timeline.job(), Some(Job::Compare)))?;
+        Some(pending.comparer.percent())
+    }
+
+    /// Ends the job once its dialog has closed, and closes a dialog that has nothing to show.
+    pub(crate) fn sync(&mut self, timeline: &mut Timeline, screen: &mut Screen) {
+        let is_open = screen.dialog == Some(Dialog::Comparison);
+        match timeline.job() {
+            Some(Job::Compare) if !is_open => {
+                timeline.set_job(None);
+                self.pending = None;
+            }
+            Some(Job::Compare) => {}
+            _ => _ = screen.dialog.take_if(|_| is_open && self.shown.is_none()),
+        }
+    }
+
+    /// Plays both runs for `wall` microseconds of real time, at the timeline's speed.
+    pub(crate) fn advance(&mut self, timeline: &Timeline, wall: f64) {
+        if let Some(both) = self.shown.as_mut().map(Rc::make_mut) {
+            both.advance(wall, timeline.playback());
+            job::play_slice(timeline.stopwatch(), 0, &mut |max| both.continue_recount(max));
+        }
+    }
+
+    /// Applies an action of the time bar to both runs.
+    pub(crate) fn steer(&mut self, timeline: &Timeline, action: &Action) {
+        if let Some(both) = &mut self.shown {
+            clock::steer(Rc::make_mut(both), timeline.playback(), action);
+        }
+    }
+
+    /// Moves both runs. A press that changes nothing was at their first or last stop, and goes to the lecture.
+    pub(crate) fn turn(&mut self, timeline: &Timeline, cx: &mut Context, direction: Direction) {
+        let describe_stop = |compare: &Compare| {
+            let both = compare.shown.as_ref().filter(|both| !both.is_moving())?;
+            Some((both.players.each_ref().map(|player| player.time_and_event_count()), both.told.clone()))
+        };
+        let before = describe_stop(self);
+        self.steer(timeline, &Action::GoToStop(direction));
+        if before.is_some() && before == describe_stop(self) {
+            cx.pass_on(direction);
         }
     }
 }
@@ -260,8 +310,8 @@ fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, St
 }
 
 /// Returns the comparison of two runs that have been played, at its bookmark or else at their first difference.
-fn finish(page: &RunPage, pending: PendingComparison) -> RunComparison {
-    let PendingComparison { comparer, names, queues, other, end, until, bookmark } = pending;
+fn finish(now: Time, pending: PendingComparison) -> RunComparison {
+    let PendingComparison { comparer, names, queues, other, end, until, view, bookmark } = pending;
     let (mut comparison, players) = comparer.finish();
     for (counts, queue) in comparison.counts.iter_mut().zip(queues) {
         // A comparison sends no waiting command. It counts one only where the page couldn't have sent it either.
@@ -270,8 +320,7 @@ fn finish(page: &RunPage, pending: PendingComparison) -> RunComparison {
         }
     }
     let modified = players.each_ref().map(|player| broken_rules_label(player.recording()));
-    let at = comparison.first.as_ref().map_or(page.run.timeline.now(), |first| first.at);
-    let is_of_restarts = matches!(&other, OtherRun::Changed(line) if restarts::parse(line).is_some());
+    let at = comparison.first.as_ref().map_or(now, |first| first.at);
     let mut both = RunComparison {
         names,
         players,
@@ -281,13 +330,7 @@ fn finish(page: &RunPage, pending: PendingComparison) -> RunComparison {
         at,
         comparison,
         recount: None,
-        view: match page.layout().picture {
-            // The two restarts differ in what the clients see.
-            _ if is_of_restarts => ComparedView::Results,
-            Picture::History => ComparedView::Histories,
-            Picture::Chart => ComparedView::Results,
-            Picture::Ring | Picture::Logs | Picture::Puzzle => ComparedView::Rings,
-        },
+        view,
         stop: ComparedStop::Beginning,
         searches: None,
         leg: None,

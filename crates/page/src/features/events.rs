@@ -6,33 +6,27 @@ pub mod filter;
 pub mod found;
 pub mod kind;
 pub mod state;
-
-use std::rc::Rc;
+pub mod tool;
 
 use crate::features::branches::notes;
 use crate::features::commands;
-use crate::features::events::found::EventMatches;
 use crate::features::events::kind::note_of;
-use crate::features::events::state::{EventList, EventListAction, ScanStatus};
+use crate::features::events::state::EventListAction;
 use crate::features::why;
 use crate::features::why::state::ExplainAction;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
-use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::sim::statement::Statement;
 
 /// Applies a user action to the event list.
 pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, browse: EventListAction) {
     match browse {
-        EventListAction::Filter(filter) => {
-            run.event_list = Rc::new(EventList { filter, ..EventList::default() });
-            run.event_matches = EventMatches::default();
-        }
-        EventListAction::Earlier => run.event_matches.page(-1),
-        EventListAction::Later => run.event_matches.page(1),
+        EventListAction::Filter(filter) => run.events.set_filter(filter),
+        EventListAction::Earlier => run.events.turn_page(-1),
+        EventListAction::Later => run.events.turn_page(1),
         EventListAction::Choose(event) => {
             why::update(run, role, cx, ExplainAction::Go(event));
             // The list stays open. The headline describes the event, and its *Why?* explains it.
@@ -64,22 +58,4 @@ fn pause_and_add(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
         notes::delete(run, role, cx, event);
     }
     commands::press(run, role, cx, [Statement::Note(text.into())]);
-}
-
-/// Updates the event list for the current time, if its panel is open.
-pub fn sync(run: &mut Run, cx: &mut Context) {
-    if cx.screen.tool() != Some(Tool::Events) {
-        return;
-    }
-    let is_paused = !run.timeline.playback().is_advancing()
-        && run.timeline.seek_goal().is_none()
-        && !run.viewport.is_scrubbing();
-    if let Some(listing) = run.event_matches.sync(run.timeline.player(), &run.event_list.filter, is_paused) {
-        run.event_list = Rc::new(listing);
-    }
-}
-
-/// Returns whether the list is still scanning the run and needs more animation frames.
-pub(crate) fn is_scanning(page: &RunPage) -> bool {
-    page.screen.tool() == Some(Tool::Events) && page.run.event_list.farther == ScanStatus::Looks
 }

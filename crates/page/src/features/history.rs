@@ -10,7 +10,6 @@ use crate::diagram::{self, Level};
 use crate::features::chart;
 use crate::features::history::room::{Needs, Room};
 use crate::features::history::viewport::{Present, Viewport};
-use crate::features::inside;
 use crate::features::lessons;
 use crate::features::lessons::place::Explanation;
 use crate::features::lessons::state::LessonState;
@@ -27,6 +26,7 @@ use crate::model::screen::Screen;
 use crate::raft::Time;
 use crate::recording::Player;
 use crate::sim::event::EventId;
+use crate::timeline::Timeline;
 use crate::words::format_rounded_time;
 use crate::words::language::phrase;
 use std::ops::RangeInclusive;
@@ -54,14 +54,12 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
     if role.lesson().is_some() || cx.screen.lesson_view.is_some() {
         follow_lesson(run, cx.screen, role.lesson().map(Rc::as_ref));
     }
-    match cx.page(run, role).shows_history() {
-        true => {
-            let mut viewport = std::mem::take(&mut run.viewport);
-            update(&mut viewport, &cx.page(run, role), wall);
-            run.viewport = viewport;
-        }
-        false if run.viewport.scene.is_some() => run.viewport.clear(),
-        false => {}
+    let page = cx.page(run, role);
+    if page.shows_history() {
+        let needs = find_needs(&page);
+        update(&mut run.viewport, &run.timeline, needs, wall);
+    } else if run.viewport.scene.is_some() {
+        run.viewport.clear();
     }
 }
 
@@ -85,7 +83,7 @@ fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState
         match (before, view) {
             // The learner has opened the tool to see something else.
             (_, Some(View::Inside(_))) if is_optional && run.selection.is_some() => {}
-            (_, Some(View::Inside(server))) => inside::open(run, screen, server),
+            (_, Some(View::Inside(server))) => run.step_inside(screen).open(server),
             (Some(View::Inside(_)), _) => screen.close_if_open(Tool::Inside),
             (None | Some(View::Ring | View::History), _) => {}
         }
@@ -94,40 +92,35 @@ fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn update(viewport: &mut Viewport, page: &RunPage, wall: Option<f64>) {
-    let is_real_time = page.run.timeline.min_visible_flight().0 > 0;
-    let wall = wall.filter(|_| {
-        page.run.timeline.playback().is_advancing() && !page.run.timeline.playback().reduced_motion
-    });
-    // A slow device can't paint the diagram in every frame. During playback in real time, such a device moves the
-    // diagram only when the page's texts are updated.
-    let moves_in_stills = is_real_time
-        && wall.is_some()
-        && page.run.timeline.throttled_frame().last_delay() > SLOW_DEVICE_DELAY;
-    if moves_in_stills && viewport.is_made_for(&page.run.timeline.throttled_frame().frame) {
-        return;
-    }
+fn find_needs(page: &RunPage) -> Needs {
     let given = page.run.timeline.player().recording().setup.given.iter();
-    let needs = Needs {
+    Needs {
         given_entries: given.map(|it| it.log.iter().map(|run| run.times).sum()).max().unwrap_or(0),
-        level: viewport.level,
+        level: page.run.viewport.level,
         has_paper_words: page.has_paper_words(),
         servers: page.run.timeline.player().timeline().lanes.len(),
         is_presented: page.surface.has_large_type(),
         has_data: lessons::subject::of(page).has_data,
-    };
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn update(viewport: &mut Viewport, timeline: &Timeline, needs: Needs, wall: Option<f64>) {
+    let is_real_time = timeline.min_visible_flight().0 > 0;
+    let wall = wall.filter(|_| timeline.playback().is_advancing() && !timeline.playback().reduced_motion);
+    // A slow device can't paint the diagram in every frame. During playback in real time, such a device moves the
+    // diagram only when the page's texts are updated.
+    let moves_in_stills =
+        is_real_time && wall.is_some() && timeline.throttled_frame().last_delay() > SLOW_DEVICE_DELAY;
+    if moves_in_stills && viewport.is_made_for(&timeline.throttled_frame().frame) {
+        return;
+    }
     let present = Present {
-        player: page.run.timeline.player(),
-        latest: page.run.timeline.latest(),
-        frame: if is_real_time {
-            &page.run.timeline.throttled_frame().frame
-        } else {
-            page.run.timeline.frame()
-        },
+        player: timeline.player(),
+        latest: timeline.latest(),
+        frame: if is_real_time { &timeline.throttled_frame().frame } else { timeline.frame() },
         has_flights: !is_real_time,
-        is_hurried: page.run.timeline.playback().held
-            || page.run.timeline.seek_goal().is_some()
-            || page.run.timeline.runs_script(),
+        is_hurried: timeline.playback().held || timeline.seek_goal().is_some() || timeline.runs_script(),
         wall: wall.filter(|_| !moves_in_stills),
     };
     viewport.update(Room::of(viewport.size(), needs), &present);
@@ -140,21 +133,16 @@ fn update(viewport: &mut Viewport, page: &RunPage, wall: Option<f64>) {
 /// A message for the user if the run is too long for one figure.
 pub fn draw(page: &RunPage, is_whole: bool) -> Result<Drawing, String> {
     let mut viewport = page.run.viewport.clone();
-    update(&mut viewport, page, None);
-    let visible = viewport.visible_events(page.run.timeline.player()).filter(|_| !is_whole);
+    update(&mut viewport, &page.run.timeline, find_needs(page), None);
+    let player = page.run.timeline.player();
+    let visible = viewport.visible_events(player).filter(|_| !is_whole);
     let range = chart::find_range(page).filter(|_| !is_whole);
     let (events, widths) = match (range, visible) {
-        (Some(range), _) => (find_events(page.run.timeline.player(), range), WHOLE_RUN_WIDTHS.into()),
+        (Some(range), _) => (find_events(player, range), WHOLE_RUN_WIDTHS.into()),
         (None, Some([(first, _), (last, _)])) => (first..=last, vec![(viewport.level, i32::MAX)]),
-        (None, None) => (EventId(0)..=page.run.timeline.player().timeline().last(), WHOLE_RUN_WIDTHS.into()),
+        (None, None) => (EventId(0)..=player.timeline().last(), WHOLE_RUN_WIDTHS.into()),
     };
-    match diagram::draw_events(
-        page.run.timeline.player(),
-        events,
-        &widths,
-        page.has_paper_words(),
-        &Paint::print(),
-    ) {
+    match diagram::draw_events(player, events, &widths, page.has_paper_words(), &Paint::print()) {
         Ok(drawing) => Ok(drawing.into()),
         Err(_) if range.is_some() => Err(phrase!("picture.range_too_long").to_string()),
         Err(_) => {

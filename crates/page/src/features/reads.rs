@@ -10,6 +10,7 @@ use crate::sim::real::RealEvent;
 use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
 use crate::store::{Bytes, Command};
+use crate::timeline::Timeline;
 use crate::why;
 use crate::words::language::phrase;
 
@@ -160,13 +161,40 @@ fn revisions_behind(cluster: &Cluster, id: ServerId) -> u64 {
 }
 
 /// The results of the latest comparison.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
-    pub key: String,
-    /// When the reads were tried.
-    pub at: Time,
-    /// One result for each way to read.
-    pub tried: Vec<ReadResult>,
+    key: String,
+    tried_at: Time,
+    results: Vec<ReadResult>,
+}
+
+impl Comparison {
+    pub(crate) fn of_key(key: &str) -> Comparison {
+        Comparison { key: key.into(), tried_at: Time(0), results: Vec::new() }
+    }
+
+    pub fn key(&self) -> &str {
+        &self.key
+    }
+
+    pub fn tried_at(&self) -> Time {
+        self.tried_at
+    }
+
+    /// Returns one result for each way to read; empty before the first try.
+    pub fn results(&self) -> &[ReadResult] {
+        &self.results
+    }
+
+    pub(crate) fn set_key(&mut self, key: String) {
+        self.key = key;
+    }
+
+    /// Reads the key in all four ways at the playhead.
+    pub(crate) fn try_reads(&mut self, timeline: &Timeline) {
+        self.tried_at = timeline.now();
+        self.results = compare(&timeline.frame().cluster, &self.key.trim().into());
+    }
 }
 
 #[cfg(test)]

@@ -10,14 +10,29 @@ pub mod highlight;
 pub mod orders;
 pub mod state;
 pub mod tracking;
+pub mod watching;
 
-use crate::features::real_servers::state::{Connection, Live};
+use crate::features::real_servers::state::{Connection, Live, LiveReport};
+use crate::model::msg::Effect;
 use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::recording::Feed;
+use crate::sim::statement::Statement;
 use crate::story::{Step, Suggestion};
 use crate::words::language::phrase;
 
 pub const FRAGMENT: &str = "#live";
+
+const RECONNECT_MILLIS: u32 = 1_000;
+
+/// What a report from the cluster leaves for the shell to do.
+pub(crate) enum Sequel {
+    Warn(String),
+    /// No cluster serves the page.
+    Abandon,
+    /// Runs statements that only the simulator can run.
+    Simulate(Vec<Statement>),
+}
 
 /// Replaces a suggestion that would leave the real servers for a simulation.
 pub(crate) fn adapt_suggestion(page: &RunPage, usual: Suggestion) -> Suggestion {
@@ -31,7 +46,42 @@ pub(crate) fn adapt_suggestion(page: &RunPage, usual: Suggestion) -> Suggestion 
 }
 
 impl Live {
-    pub fn begin(&mut self, text: &str) {
+    /// Takes a report from the cluster. `is_connecting` says whether the page still waits for its first recording.
+    pub(crate) fn take_report(
+        &mut self,
+        report: LiveReport,
+        run: Option<&mut Run>,
+        is_connecting: bool,
+        effects: &mut Vec<Effect>,
+    ) -> Option<Sequel> {
+        match report {
+            LiveReport::Run(text) => self.begin(&text),
+            LiveReport::More(text) => _ = self.receive(&text),
+            LiveReport::Waiting(why) => self.connection = Connection::Waiting(why),
+            LiveReport::Differs(why) => {
+                let warning = phrase!("live.restarted", why = why).to_string();
+                if !is_connecting {
+                    return Some(Sequel::Warn(warning));
+                }
+                self.early_warning = Some(warning);
+            }
+            LiveReport::Disconnected { is_busy: false } if self.connection == Connection::Opening => {
+                return Some(Sequel::Abandon);
+            }
+            LiveReport::Disconnected { is_busy } => {
+                let busy = Connection::Waiting(phrase!("live.too_many").text().into());
+                self.connection = if is_busy { busy } else { Connection::Lost };
+                effects.push(self.connect(RECONNECT_MILLIS));
+            }
+            LiveReport::Answered(statement, reply) => {
+                self.outbox.sent.take_if(|sent| *sent == statement);
+                return orders::on_reply(run?, self, statement, reply).map(Sequel::Simulate);
+            }
+        }
+        None
+    }
+
+    fn begin(&mut self, text: &str) {
         match Feed::new(text) {
             Ok(feed) => {
                 (self.feed, self.connection, self.silence) = (Some(feed), Connection::Open, 0.0);

@@ -20,7 +20,6 @@ use crate::model::notice::Notice;
 use crate::model::page::{ActivityRef, Page};
 use crate::model::run::Run;
 use crate::model::screen::{Dialog, Screen};
-use crate::timeline::job::Job;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -72,7 +71,11 @@ impl<'a> Page<'a> {
 
     /// Returns the comparison that covers the page; `None` if none is open.
     pub fn comparison_shown(&self) -> Option<&'a RunComparison> {
-        self.run()?.run_comparison.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Comparison))
+        self.run()?
+            .compare
+            .shown()
+            .map(|both| &**both)
+            .filter(|_| self.screen.dialog == Some(Dialog::Comparison))
     }
 
     /// Returns whether the selected server, link, message or client has its menu open.
@@ -118,16 +121,7 @@ pub fn sync(run: &mut Run, screen: &mut Screen) {
         run.selection.take_if(|it| matches!(it, Selection::Event(_)));
         run.timeline.playback_mut().lift(Pause::Why);
     }
-    // A comparison that is being played and its dialog end together.
-    let is_comparing = screen.dialog == Some(Dialog::Comparison);
-    match run.timeline.job() {
-        Some(Job::Compare) if !is_comparing => {
-            run.timeline.set_job(None);
-            run.pending_comparison = None;
-        }
-        Some(Job::Compare) => {}
-        _ => _ = screen.dialog.take_if(|_| is_comparing && run.run_comparison.is_none()),
-    }
+    run.compare.sync(&mut run.timeline, screen);
     if run.stage.log_editor.is_none() {
         screen.close_if_open(Tool::Editor);
     }

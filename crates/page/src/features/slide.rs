@@ -8,7 +8,6 @@ pub mod log_notes;
 pub mod pointing;
 
 use crate::base::direction::Direction;
-use crate::features::inside;
 use crate::features::lessons::options;
 use crate::features::lessons::place::Subject;
 use crate::features::lessons::state::LessonState;
@@ -84,7 +83,7 @@ fn is_presented_stop(page: &Page) -> bool {
         Some(Narrator::Lesson) if !page.is_away() => true,
         Some(Narrator::Puzzle) => false,
         Some(Narrator::Lesson | Narrator::Card | Narrator::Script) | None => {
-            page.with_run().is_some_and(|page| page.run.inside.guesses_first && has_decision(&page))
+            page.with_run().is_some_and(|page| page.run.inside.guesses_first() && has_decision(&page))
         }
     }
 }
@@ -113,8 +112,8 @@ pub fn shows_close_up(page: &RunPage) -> bool {
 /// has only selected, it is a tool beside the subject.
 fn has_decision(page: &RunPage) -> bool {
     let Run { inside: state, selection, timeline, .. } = page.run;
-    inside::current(page.run).is_some_and(|it| it.event.is_some() && it.count_answers() > 0)
-        && (state.guesses_first || selection.is_none())
+    page.run.close_up().is_some_and(|it| it.event.is_some() && it.count_answers() > 0)
+        && (state.guesses_first() || selection.is_none())
         && !timeline.playback().playing
         && page.screen.section().is_none()
 }

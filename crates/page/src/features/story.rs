@@ -216,7 +216,7 @@ impl<'a> Navigator<'a> {
         self.run.guide.shortens_waits = false;
         self.run.timeline.playback_mut().reading_time_left = 0.0;
         self.run.timeline.playback_mut().play();
-        self.run.viewport.is_panned = false;
+        self.run.viewport.return_to_playhead();
         self.run.timeline.expire_caption();
     }
 

@@ -20,8 +20,7 @@ use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::timeline::playback::Pause;
-use crate::why::{self, Subject};
-use crate::words;
+use crate::why::Subject;
 use crate::words::language::{Slot, name_rule, phrase};
 
 /// Applies a user action to the "Why?" view.
@@ -50,7 +49,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: ExplainActi
 }
 
 fn is_being_explained(run: &Run, subject: Subject) -> bool {
-    run.explanation.as_ref().is_some_and(|asked| asked.why.subject == subject)
+    run.explanation.as_ref().is_some_and(|asked| asked.why().subject == subject)
 }
 
 fn caption_subject(page: &RunPage) -> Option<Subject> {
@@ -79,20 +78,14 @@ pub fn subject(selection: Selection) -> Option<Subject> {
 
 /// Explains `subject`, pauses the run and brings the answer into view.
 pub(crate) fn show_explanation(run: &mut Run, screen: &mut Screen, subject: Subject) {
+    show_with_request(run, screen, subject, String::new());
+}
+
+/// Like [`show_explanation`], below a text about the request or outage that was pressed in the chart.
+pub(crate) fn show_with_request(run: &mut Run, screen: &mut Screen, subject: Subject, request: String) {
     run.clear_stale_selection();
-    let events = match subject {
-        Subject::Event(_) => run.timeline.player().kept_events(),
-        _ => run.timeline.player().events(),
-    };
-    let Some(why) =
-        why::why_among(&run.timeline.frame().cluster, &run.timeline.frame().violations, events, subject)
-    else {
-        return;
-    };
-    let event = why.event.and_then(|id| why::find(events, id));
-    let news = event
-        .map_or_else(Vec::new, |event| event.news.iter().map(|news| words::sentence(news).text).collect());
-    run.explanation = Some(Rc::new(OpenExplanation { request: String::new(), why, news }));
+    let Some(explanation) = OpenExplanation::of(&run.timeline, subject, request) else { return };
+    run.explanation = Some(Rc::new(explanation));
     if let Subject::Event(id) = subject {
         run.selection = Some(Selection::Event(id));
     }
@@ -120,7 +113,7 @@ fn seek_to_cause(run: &mut Run, event: EventId) {
 /// Saves the run and opens a copy in which `rule` is switched off just before the explained event. A real run gets a
 /// simulated branch instead.
 fn replay_without_rule(run: &mut Run, role: &mut Role, cx: &mut Context, rule: Rule) {
-    let Some(event) = run.explanation.as_ref().and_then(|asked| asked.why.event) else { return };
+    let Some(event) = run.explanation.as_ref().and_then(|asked| asked.why().event) else { return };
     if rule.info().breaks.is_none() {
         return run.timeline.refuse(&phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
     }

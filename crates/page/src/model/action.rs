@@ -9,6 +9,7 @@ use crate::features::commands::console::edit::Edit;
 use crate::features::compare::state::{CompareAction, WhatIfAction};
 use crate::features::demo::state::DemoAction;
 use crate::features::events::state::EventListAction;
+use crate::features::history::scrubbing::HistoryAction;
 use crate::features::inside::state::InsideAction;
 use crate::features::lecture::state::LectureAction;
 use crate::features::lessons::state::{HandInAction, LessonAction};
@@ -238,19 +239,6 @@ pub enum StoryAction {
     GoTo(usize),
     /// Returns from a "what if" to the story.
     Resume,
-}
-
-/// A change of which part of the run the History shows.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum HistoryAction {
-    /// Multiplies the visible duration by `factor`, around `x` or the playhead.
-    Zoom { factor: f64, x: Option<f64> },
-    /// Scrolls to the right by this many pixels.
-    Pan(f64),
-    /// Centres the History on this fraction of the run.
-    LookAt(f64),
-    /// Toggles between the whole run and the default zoom.
-    Whole,
 }
 
 /// An action on the picture of the cluster that leaves the run as it is.

@@ -10,14 +10,15 @@ use crate::base::direction::Direction;
 use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::edit::Edit;
 use crate::features::events::state::EventListAction;
+use crate::features::history::scrubbing::HistoryAction;
 use crate::features::lessons::state::LessonAction;
 use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::share::state::ShareAction;
 use crate::features::why::state::ExplainAction;
 use crate::model::action::{
-    Action, Command, DownloadAction, FieldAction, HistoryAction, OpenAction, PageAction, RingAction,
-    SeekAction, SelectableKind, TimeAction, ToolAction, UserAction,
+    Action, Command, DownloadAction, FieldAction, OpenAction, PageAction, RingAction, SeekAction,
+    SelectableKind, TimeAction, ToolAction, UserAction,
 };
 use crate::model::layout::{Section, Tool};
 use crate::model::panes::Pane;

@@ -7,13 +7,13 @@ use crate::features::commands::console::issued::Listing;
 use crate::features::commands::console::line::{LineContent, Position, Unrecorded};
 use crate::features::commands::console::output::{Output, Slot};
 use crate::features::commands::transcript::state::Transcript;
-use crate::features::compare::state::{PendingComparison, RunComparison};
+use crate::features::compare::state::Compare;
 use crate::features::demo::state::Demo;
-use crate::features::events::found::EventMatches;
-use crate::features::events::state::EventList;
+use crate::features::events::tool::Events;
 use crate::features::guide::state::Guide;
 use crate::features::history::viewport::Viewport;
 use crate::features::inside::state::Inside;
+use crate::features::inside::stepper::Stepper;
 use crate::features::reads::Comparison;
 use crate::features::runs::state::TextHash;
 use crate::features::script::state::{ScriptProgress, ScriptRunner};
@@ -24,12 +24,11 @@ use crate::model::screen::Screen;
 use crate::model::services::Services;
 use crate::model::surface::Surface;
 use crate::model::visitor::Visitor;
-use crate::raft::ServerId;
 use crate::recording::Player;
 use crate::sim::statement::Setup;
 use crate::story::TriedActions;
+use crate::story::inside::CloseUp;
 use crate::timeline::Timeline;
-use crate::timeline::job::Job;
 use crate::timeline::last_statement::LastStatement;
 use std::rc::Rc;
 
@@ -48,10 +47,7 @@ pub struct Run {
     /// The outcome of the latest statement, for `expect`.
     pub last_statement: LastStatement,
     pub selection: Option<Selection>,
-    /// The visible page of the event list.
-    pub event_list: Rc<EventList>,
-    /// The events that match the list's filter.
-    pub event_matches: EventMatches,
+    pub events: Events,
     /// The hovered or focused item.
     pub hovered: Option<Selection>,
     /// The open answer to "Why?", if there is one.
@@ -65,12 +61,7 @@ pub struct Run {
     pub branches: Branches,
     /// Whether the message that is being applied has its undo step yet.
     pub step_scope: StepScope,
-    /// Two runs that are compared.
-    pub run_comparison: Option<Rc<RunComparison>>,
-    /// The two runs that the job plays, if it is [`Job::Compare`].
-    pub pending_comparison: Option<Box<PendingComparison>>,
-    /// Why two runs could not be compared.
-    pub comparison_error: String,
+    pub compare: Compare,
     /// The open script file.
     pub script: Option<Rc<ScriptRunner>>,
     pub script_progress: Rc<ScriptProgress>,
@@ -116,17 +107,14 @@ impl Run {
             output: Rc::default(),
             last_statement: LastStatement::default(),
             selection: None,
-            event_list: Rc::default(),
-            event_matches: EventMatches::default(),
+            events: Events::default(),
             hovered: None,
             explanation: None,
-            read_comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
+            read_comparison: Rc::new(Comparison::of_key("x")),
             viewport: Viewport::default(),
             chart: ChartState::default(),
             branches: Branches::default(),
-            run_comparison: None,
-            comparison_error: String::new(),
-            pending_comparison: None,
+            compare: Compare::default(),
             script: None,
             script_progress: Rc::default(),
             step_scope: StepScope::default(),
@@ -150,9 +138,9 @@ impl Run {
         self.save_error = old.save_error;
         self.guide.tried = TriedActions { latest: None, ..old.guide.tried };
 
-        self.inside = Inside { valid_at: None, shown: None, ..old.inside };
+        self.inside = old.inside.for_next_run();
         self.demo = Demo { no_ending_after: None, ..old.demo };
-        Rc::make_mut(&mut self.read_comparison).key.clone_from(&old.read_comparison.key);
+        self.read_comparison = Rc::new(Comparison::of_key(old.read_comparison.key()));
         self.branches = old.branches;
         self.branches.begin();
         self.output = old.output;
@@ -179,7 +167,7 @@ impl Run {
             self.hovered = None;
         }
         if changes.has_reached_stop {
-            self.viewport.is_panned = false;
+            self.viewport.return_to_playhead();
         }
         if changes.has_new_frame {
             self.clear_stale_selection();
@@ -196,19 +184,17 @@ impl Run {
         }
     }
 
-    /// Returns how far the runs of a comparison have been played, in percent; `None` unless that is under way.
-    pub fn comparison_progress(&self) -> Option<u64> {
-        let pending =
-            self.pending_comparison.as_ref().filter(|_| matches!(self.timeline.job(), Some(Job::Compare)));
-        pending.map(|pending| pending.comparer.percent())
+    /// Returns the close-up that *Inside* shows; `None` if the tool is closed, or shows a link, an entry or a client.
+    pub fn close_up(&self) -> Option<&Rc<CloseUp>> {
+        self.inside.current(&self.timeline, self.selection)
     }
 
-    /// Returns the selected server, or the owner of the selected entry.
-    pub(crate) fn selected_server(&self) -> Option<ServerId> {
-        if let Some(Selection::Server(id) | Selection::Entry(id, _)) = self.selection {
-            Some(id)
-        } else {
-            None
+    pub fn step_inside<'a>(&'a mut self, screen: &'a mut Screen) -> Stepper<'a> {
+        Stepper {
+            inside: &mut self.inside,
+            timeline: &mut self.timeline,
+            selection: &mut self.selection,
+            screen,
         }
     }
 

@@ -12,7 +12,7 @@ pub fn issue(page: &Page, effect: &Effect) -> Ticket {
         }
         Effect::Search(_) => Ticket::Search(page.services.search.number()),
         Effect::Connect { .. } => {
-            Ticket::Connection(page.services.live.as_ref().map_or(0, |live| live.connections))
+            Ticket::Connection(page.services.live.as_ref().map_or(0, |live| live.connections()))
         }
         // These replies fill what all places share, such as the course's files and the list of saved runs.
         _ => Ticket::Page,
@@ -25,7 +25,7 @@ pub fn is_held(page: &Page, ticket: Ticket) -> bool {
         Ticket::Place(place) => place == page.visit.place(),
         Ticket::Search(number) => number == page.services.search.number(),
         Ticket::Connection(number) => {
-            page.services.live.as_ref().is_some_and(|live| live.connections == number)
+            page.services.live.as_ref().is_some_and(|live| live.connections() == number)
         }
     }
 }

@@ -1,13 +1,11 @@
 //! The way of an action: it is admitted or refused, ends what is in its way, and goes to its handler.
 
-use std::rc::Rc;
-
 use crate::base::direction::Direction;
 use crate::features::be_a_server::state::PracticeAction;
 use crate::features::chart::state::ChartAction;
-use crate::features::compare;
 use crate::features::demo::state::DemoAction;
 use crate::features::history;
+use crate::features::history::scrubbing::HistoryAction;
 use crate::features::inside::state::InsideAction;
 use crate::features::lessons::state::LessonAction;
 use crate::features::result_codes::state::MarksAction;
@@ -15,7 +13,7 @@ use crate::features::runs::state::RunsAction;
 use crate::features::runs::storage::backup;
 use crate::features::share::assignment;
 use crate::features::stage::controls;
-use crate::model::action::{Action, HistoryAction, OpenAction, PageAction, SeekAction, TimeAction};
+use crate::model::action::{Action, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Move;
 use crate::model::msg::Effect;
 use crate::model::page::Page;
@@ -52,9 +50,7 @@ pub(super) fn act(model: &mut Model, action: Action) {
     match resolved {
         Ok(Delivery::Now | Delivery::InTurn | Delivery::ToRealServers) => {}
         Ok(Delivery::ToComparison) => {
-            if let Some(Run { run_comparison: Some(both), timeline, .. }) = model.place.activity.run_mut() {
-                compare::steer(Rc::make_mut(both), timeline.playback_mut(), &action);
-            }
+            model.with_run(|run, _, _| run.compare.steer(&run.timeline, &action));
             return;
         }
         Ok(Delivery::AfterGoingHome) => {
@@ -154,7 +150,7 @@ fn prepare(model: &mut Model, action: &Action, time_use: TimeUse) {
     if matches!(time_use, TimeUse::GoesToEvent | TimeUse::Jumps) {
         model.with_run(|run, _, _| {
             run.timeline.set_shows_event(time_use == TimeUse::GoesToEvent);
-            run.viewport.is_panned = false;
+            run.viewport.return_to_playhead();
         });
     }
     if matches!(

@@ -17,7 +17,6 @@ use crate::features::compare::presses;
 use crate::features::demo::editor;
 use crate::features::guide;
 use crate::features::history::scrubbing;
-use crate::features::inside;
 use crate::features::inspector::selection::{select, select_next, select_nth};
 use crate::features::lessons;
 use crate::features::lessons::course::{loading, review, students};
@@ -25,7 +24,6 @@ use crate::features::lessons::state::{HandInAction, LoadState};
 use crate::features::log_editor;
 use crate::features::puzzles;
 use crate::features::puzzles::state::PuzzleAction;
-use crate::features::reads;
 use crate::features::result_codes;
 use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::NewPace;
@@ -37,13 +35,12 @@ use crate::features::share::assignment;
 use crate::features::share::state::ShareAction;
 use crate::features::stage::{self, repair};
 use crate::features::story::{self, Navigator};
-use crate::features::why::state::ExplainAction;
 use crate::features::{events, why};
 use crate::figures;
 use crate::lesson::hand_in::is_saved_hand_in;
 use crate::model::action::{
-    Action, DownloadAction, FieldAction, HistoryAction, LeaveAction, OpenAction, PageAction, QueueAction,
-    RingAction, SeekAction, StoryAction, TimeAction, ToolAction,
+    Action, DownloadAction, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, RingAction,
+    SeekAction, StoryAction, TimeAction, ToolAction,
 };
 use crate::model::activity::{Move, Role};
 use crate::model::context::Context;
@@ -58,7 +55,6 @@ use crate::shell::model::Model;
 use crate::shell::runs::opening;
 use crate::shell::{self, exercises, next, saving, scenarios, search, settings, sharing, typing};
 use crate::timeline::job::SkipTarget;
-use crate::why::Subject;
 use crate::words::language::{name_rule, phrase};
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -86,16 +82,9 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         }
         Action::Story(StoryAction::Resume) => model.with_run(story::resume),
         Action::Branch(action) => model.with_run(|run, role, cx| branches::change(run, role, cx, action)),
-        Action::History(HistoryAction::Zoom { factor, x }) => {
-            model.with_run(|run, _, _| scrubbing::zoom(run, factor, x))
-        }
-        Action::History(HistoryAction::Pan(pixels)) => {
-            model.with_run(|run, _, _| scrubbing::pan(run, pixels))
-        }
-        Action::History(HistoryAction::LookAt(part)) => {
-            model.with_run(|run, _, _| scrubbing::center_on(run, part))
-        }
-        Action::History(HistoryAction::Whole) => model.with_run(|run, _, _| scrubbing::toggle_whole_run(run)),
+        Action::History(action) => model.with_run(|run, _, _| {
+            scrubbing::update(&mut run.viewport, &run.timeline, &mut run.hovered, action)
+        }),
         Action::Chart(action) => model.with_run(|run, role, cx| chart::update(run, role, cx, action)),
         Action::Select(Some(Selection::Server(id))) if answers_with_server(model, id) => {}
         Action::Select(selection) => model.with_run(|run, _, cx| select(run, cx, selection)),
@@ -108,19 +97,16 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Tool(action) => model.with_run(|run, role, cx| update_tool(run, role, cx, action)),
         Action::Events(action) => model.with_run(|run, role, cx| events::update(run, role, cx, action)),
         Action::Explain(action) => model.with_run(|run, role, cx| why::update(run, role, cx, action)),
-        Action::Inside(action) => model.with_run(|run, _, cx| inside::update(run, cx, action)),
+        Action::Inside(action) => model.with_run(|run, _, cx| run.step_inside(cx.screen).update(action)),
         Action::LogEditor(action) => shell::log_editor::update(model, action),
         Action::Compare(action) => model.with_run(|run, role, cx| compare::update(run, role, cx, action)),
-        Action::WhatIf(action) => model.with_run(|run, role, cx| presses::update(run, role, cx, *action)),
+        Action::WhatIf(action) => model.with_run(|run, role, cx| {
+            let policy = cx.page(run, role).policy();
+            presses::update(&mut run.compare, policy, cx, *action)
+        }),
         Action::Demo(action) => model.with_run(|run, role, cx| editor::update(run, role, cx, action)),
         Action::Script(action) => model.with_run(|run, role, cx| script::update(run, role, cx, action)),
-        Action::Live(action) => {
-            if let Some(event) = shell::live::press(model, action) {
-                model.with_run(|run, role, cx| {
-                    why::update(run, role, cx, ExplainAction::Of(Subject::Event(event)))
-                });
-            }
-        }
+        Action::Live(action) => shell::live::press(model, action),
         Action::Download(DownloadAction::Figures) => {
             model.effects.extend(model.place.activity.run().map(export_figures))
         }
@@ -259,12 +245,8 @@ fn update_tool(run: &mut Run, role: &mut Role, cx: &mut Context, action: ToolAct
         // It needs no run, so `dispatch` handles it.
         ToolAction::Close => {}
         ToolAction::Fold => cx.screen.folded ^= true,
-        ToolAction::ReadKey(key) => Rc::make_mut(&mut run.read_comparison).key = key,
-        ToolAction::CompareReads => {
-            let comparison = Rc::make_mut(&mut run.read_comparison);
-            comparison.at = run.timeline.now();
-            comparison.tried = reads::compare(&run.timeline.frame().cluster, &comparison.key.trim().into());
-        }
+        ToolAction::ReadKey(key) => Rc::make_mut(&mut run.read_comparison).set_key(key),
+        ToolAction::CompareReads => Rc::make_mut(&mut run.read_comparison).try_reads(&run.timeline),
     }
 }
 

@@ -90,7 +90,7 @@ pub fn copy_story(page: &RunPage) -> Story {
     run.stage = Default::default();
     run.script = None;
     run.timeline.cancel_seek();
-    run.run_comparison = None;
+    run.compare = Default::default();
     run.timeline.playback_mut().reduced_motion = false;
     let mut place = Place::new(Activity::Run(run, page.role.clone()));
     place.screen.open = page.screen.open;

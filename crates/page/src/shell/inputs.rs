@@ -86,14 +86,18 @@ fn update(model: &mut Model, input: Input) {
             note_visitor(model);
             model.with_run(|run, _, _| scrubbing::press(&mut run.viewport, x, y));
         }
-        Input::PointerMove(x) => model.with_run(|run, _, _| scrubbing::drag(run, x)),
+        Input::PointerMove(x) => {
+            model.with_run(|run, _, _| scrubbing::drag(&mut run.viewport, &mut run.timeline, x))
+        }
         Input::PointerUp => model.with_run(|run, _, cx| {
-            if let Some(pressed) = scrubbing::release(run) {
+            if let Some(pressed) = scrubbing::release(&mut run.viewport, &mut run.timeline) {
                 select(run, cx, Some(pressed));
             }
         }),
         Input::PointerCancel => model.with_run(|run, _, _| scrubbing::cancel_press(&mut run.viewport)),
-        Input::Pinch { apart, x } => model.with_run(|run, _, _| scrubbing::pinch(run, apart, x)),
+        Input::Pinch { apart, x } => model.with_run(|run, _, _| {
+            scrubbing::pinch(&mut run.viewport, &run.timeline, &mut run.hovered, apart, x)
+        }),
         Input::Dragging(is_dragging) => {
             model.with_run(|run, _, _| run.timeline.playback_mut().held = is_dragging);
             if is_dragging {

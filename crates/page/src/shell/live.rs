@@ -1,26 +1,26 @@
-//! Connects to real servers, and takes their reports.
-
-pub mod watching;
+//! Opens and leaves the place that shows real servers, and routes their reports.
 
 use crate::features::commands::console::line::LineContent;
-use crate::features::real_servers::state::{Connection, LiveAction, LiveReport};
-use crate::features::real_servers::{highlight, orders, tracking};
+use crate::features::commands::statements;
+use crate::features::real_servers::state::{LiveAction, LiveReport};
+use crate::features::real_servers::tracking::shows_real_run;
+use crate::features::real_servers::{Sequel, highlight, watching};
+use crate::features::why;
 use crate::model::activity::{Activity, Move, Role};
 use crate::model::notice::Notice;
 use crate::model::run::Run;
+use crate::model::visit::Place;
 use crate::shell::drafts;
 use crate::shell::model::Model;
-use crate::sim::event::EventId;
-use crate::sim::statement::Statement;
+use crate::shell::saving;
+use crate::why::Subject;
 use crate::words::language::phrase;
-
-const RECONNECT_MILLIS: u32 = 1_000;
 
 /// Connects to the cluster that serves the page, and shows it.
 #[inline(never)]
 pub fn open(model: &mut Model) {
     if model.surface.is_embedded {
-        return warn(model, phrase!("live.embedded_page").text().into());
+        return warn(&mut model.place, phrase!("live.embedded_page").text().into());
     }
     drafts::close(model);
     let is_open = matches!(model.activity(), Activity::Connecting | Activity::Run(_, Role::Live));
@@ -30,60 +30,73 @@ pub fn open(model: &mut Model) {
     if model.services.live.is_none() {
         model.effects.push(model.services.live.insert(Box::default()).connect(0));
     }
-    watching::start(model);
+    start(model);
 }
 
-/// Handles a report from the cluster. Returns the statements that only the simulator can run, if there are any.
+/// Leaves whatever is open for the cluster's present.
+fn start(model: &mut Model) {
+    if !saving::may_leave(model) {
+        let why = model.place.screen.status.clone();
+        return warn(&mut model.place, why);
+    }
+    let is_real = model.try_with_run(watching::open_real_branch) == Some(true);
+    if !is_real && !model.activity().is_connecting() {
+        model.open(Activity::Connecting);
+    }
+    let Some(live) = &mut model.services.live else { return };
+    model.place.screen.notice = None;
+    model.place.screen.dialog = None;
+    live.return_to_present(model.place.activity.run_mut());
+}
+
 #[inline(never)]
-pub fn update(model: &mut Model, report: LiveReport) -> Option<Vec<Statement>> {
+pub fn take_report(model: &mut Model, report: LiveReport) {
     let is_connecting = model.activity().is_connecting();
-    let run = model.place.activity.run_mut();
-    let live = model.services.live.as_mut()?;
-    match report {
-        LiveReport::Run(text) => live.begin(&text),
-        LiveReport::More(text) => drop(live.receive(&text)),
-        LiveReport::Waiting(why) => live.connection = Connection::Waiting(why),
-        LiveReport::Differs(why) if is_connecting => live.early_difference = Some(why),
-        LiveReport::Differs(why) => report_difference(model, &why),
-        LiveReport::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
+    let Some(live) = &mut model.services.live else { return };
+    match live.take_report(report, model.place.activity.run_mut(), is_connecting, &mut model.effects) {
+        Some(Sequel::Warn(text)) => warn(&mut model.place, text),
+        Some(Sequel::Abandon) => {
             model.services.live = None;
             if is_connecting {
                 model.go(Move::Abandon);
             }
-            warn(model, phrase!("link.no_servers").text().into());
+            warn(&mut model.place, phrase!("link.no_servers").text().into());
         }
-        LiveReport::Disconnected { is_busy } => {
-            let busy = Connection::Waiting(phrase!("live.too_many").text().into());
-            live.connection = if is_busy { busy } else { Connection::Lost };
-            model.effects.push(live.connect(RECONNECT_MILLIS));
+        Some(Sequel::Simulate(waiting)) => {
+            for statement in waiting {
+                model.with_run(|run, role, cx| statements::simulate_instead(run, role, cx, statement));
+            }
         }
-        LiveReport::Answered(statement, reply) => {
-            live.outbox.sent.take_if(|sent| *sent == statement);
-            return orders::on_reply(run?, live, statement, reply);
-        }
+        None => {}
     }
-    None
 }
 
-/// Handles a press on the cluster's bar. Returns the event to explain, if the press asks for that.
+/// Handles a press on the cluster's bar.
 #[inline(never)]
-pub fn press(model: &mut Model, action: LiveAction) -> Option<EventId> {
-    let run = model.place.activity.run_mut();
-    let live = model.services.live.as_mut()?;
-    match action {
-        LiveAction::Return => watching::start(model),
-        LiveAction::ReplayHighlight => highlight::replay(run?, live),
-        LiveAction::ExplainHighlight => return highlight::explain(run?, live),
+pub fn press(model: &mut Model, action: LiveAction) {
+    let Some(live) = &mut model.services.live else { return };
+    match (action, model.place.activity.run_mut()) {
+        (LiveAction::Return, _) => start(model),
+        (LiveAction::ReplayHighlight, Some(run)) => {
+            if highlight::replay(&mut run.timeline, live) {
+                (run.selection, run.explanation) = (None, None);
+            }
+        }
+        (LiveAction::ExplainHighlight, Some(run)) => {
+            if let Some(event) = highlight::explain(&mut run.timeline, live) {
+                model.with_run(|run, _, cx| why::show_explanation(run, cx.screen, Subject::Event(event)));
+            }
+        }
+        (LiveAction::ReplayHighlight | LiveAction::ExplainHighlight, None) => {}
     }
-    None
 }
 
 /// Goes to the cluster's present, if the open run is the cluster's own. Returns whether it is.
 #[inline(never)]
 pub(crate) fn go_to_present(model: &mut Model) -> bool {
-    let is_real = model.page().with_run().is_some_and(|page| tracking::shows_real_run(&page));
+    let is_real = model.page().with_run().is_some_and(|page| shows_real_run(&page));
     if is_real {
-        watching::start(model);
+        start(model);
     }
     is_real
 }
@@ -91,19 +104,43 @@ pub(crate) fn go_to_present(model: &mut Model) -> bool {
 /// Goes on with the live view after a pause, unless the playhead has moved meanwhile. Returns whether it does.
 #[inline(never)]
 pub fn catch_up(model: &mut Model) -> bool {
+    let was_at_present =
+        |run: &Run| run.timeline.now() == run.timeline.latest() && run.timeline.playback().slowdown() == 1;
     model.activity().run().is_some_and(was_at_present) && go_to_present(model)
 }
 
-fn report_difference(model: &mut Model, why: &str) {
-    warn(model, phrase!("live.restarted", why = why.to_string()).to_string());
+/// Lets `wall` microseconds pass in the present or the past of real servers.
+#[inline(never)]
+pub fn tick(model: &mut Model, wall: f64) {
+    if let Some(run) = model.activity().run().filter(|run| !run.timeline.tracks_real_time()) {
+        let has_returned = watching::is_at_end(&run.timeline) && go_to_present(model);
+        if !has_returned && let Some(run) = model.place.activity.run_mut() {
+            watching::play_past(&mut run.timeline, model.services.live.as_deref_mut(), wall);
+        }
+        return;
+    }
+    let Some(live) = &mut model.services.live else { return };
+    let timeline = model.place.activity.run_mut().map(Run::as_mut);
+    let Some(player) = live.advance(timeline, wall, model.services.stopwatch, &mut model.effects) else {
+        return;
+    };
+    if model.activity().is_connecting() {
+        let mut run = Box::new(Run::fresh());
+        run.fit(&model.visitor, &model.surface, &model.services);
+        model.place.activity = Activity::Run(run, Role::Live);
+    }
+    let has_set_aside =
+        model.try_with_run(|run, role, cx| watching::replace_by_loaded(run, role, cx, player)) == Some(true);
+    if let (Some(run), Some(live)) = (model.place.activity.run(), &mut model.services.live)
+        && let Some(warning) = live.finish_loading(&run.timeline, has_set_aside)
+    {
+        warn(&mut model.place, warning);
+    }
 }
 
-fn warn(model: &mut Model, text: String) {
-    model.with_run(|run, _, _| run.print(LineContent::Refused(text.clone())));
-    model.place.screen.notice = Some(Notice { text, offer: None });
-}
-
-/// Returns whether the playhead is where a pause of the live view has left it.
-fn was_at_present(run: &Run) -> bool {
-    run.timeline.now() == run.timeline.latest() && run.timeline.playback().slowdown() == 1
+fn warn(place: &mut Place, text: String) {
+    if let Some(run) = place.activity.run_mut() {
+        run.print(LineContent::Refused(text.clone()));
+    }
+    place.screen.notice = Some(Notice { text, offer: None });
 }

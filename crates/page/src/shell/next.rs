@@ -1,13 +1,9 @@
 //! Decides what *Next* and *Back* do, whether they come from a key, a button or the notes window.
 
-use std::rc::Rc;
-
 use crate::base::direction::Direction;
 use crate::features::article;
-use crate::features::compare;
 use crate::features::guide::stops;
 use crate::features::guide::stops::state::Stops;
-use crate::features::inside;
 use crate::features::inside::state::InsideAction;
 use crate::features::lecture::playing;
 use crate::features::lecture::state::LectureAction;
@@ -40,9 +36,9 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     let layer = layers::find_for_clicker(&model.page(), direction);
     let narrator = model.page().layout().narrator;
     if layer == Some(Layer::Comparison) {
-        model.with_run(|run, _, cx| turn_in_comparison(run, cx, direction));
+        model.with_run(|run, _, cx| run.compare.turn(&run.timeline, cx, direction));
     } else if layer == Some(Layer::Tool) {
-        model.with_run(|run, _, cx| inside::update(run, cx, InsideAction::Step(direction)));
+        model.with_run(|run, _, cx| run.step_inside(cx.screen).update(InsideAction::Step(direction)));
     } else if matches!(narrator, Some(Narrator::Puzzle | Narrator::Case)) {
         model.with_activity(|activity, cx| exercises::turn(activity, cx, direction));
     } else if let Some(key) =
@@ -95,20 +91,5 @@ fn turn_in_run(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Dire
         Direction::Onward if run.timeline.is_live() => {}
         Direction::Onward if has_line => script::update(run, role, cx, ScriptAction::Next),
         Direction::Onward | Direction::Back => story::go(run, role, cx, direction),
-    }
-}
-
-/// Moves both compared runs. A press that changes nothing was at their first or last stop, and goes to the lecture.
-fn turn_in_comparison(run: &mut Run, cx: &mut Context, direction: Direction) {
-    let describe_stop = |run: &Run| {
-        let both = run.run_comparison.as_ref().filter(|both| !both.is_moving())?;
-        Some((both.players.each_ref().map(|player| player.time_and_event_count()), both.told.clone()))
-    };
-    let before = describe_stop(run);
-    if let Some(both) = &mut run.run_comparison {
-        compare::steer(Rc::make_mut(both), run.timeline.playback(), &Action::GoToStop(direction));
-    }
-    if before.is_some() && before == describe_stop(run) {
-        cx.pass_on(direction);
     }
 }

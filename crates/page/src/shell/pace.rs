@@ -1,7 +1,6 @@
 //! Tells the frame scheduler whether and how fast time passes.
 
 use crate::features::chart;
-use crate::features::events;
 use crate::features::real_servers::tracking;
 use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::timeline::lost::MAX_DETAILED_MESSAGES;
@@ -10,7 +9,7 @@ impl Page<'_> {
     /// Returns whether the page needs further frames.
     pub fn needs_frames(&self) -> bool {
         let is_replaying = matches!(self.activity, ActivityRef::Connecting)
-            && self.services.live.as_ref().is_some_and(|live| live.loading.is_some());
+            && self.services.live.as_ref().is_some_and(|live| live.is_loading());
         is_replaying || self.with_run().is_some_and(|page| page.is_moving())
     }
 
@@ -32,7 +31,7 @@ impl RunPage<'_> {
     fn is_busy(&self) -> bool {
         self.run.timeline.job().is_some()
             || self.comparison_shown().is_some_and(|it| it.is_moving() || it.recount.is_some())
-            || events::is_scanning(self)
+            || self.run.events.is_scanning(self.screen)
             || chart::future::is_missing(self)
     }
 

@@ -1,7 +1,6 @@
 //! Applies a reply if its ticket is still valid. A reply never ends a job, but it can lead to an action that does.
 
 use crate::features::be_a_server;
-use crate::features::commands::statements;
 use crate::features::lessons::course::{loading, progress_file, students};
 use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
@@ -53,11 +52,7 @@ fn update(model: &mut Model, reply: Reply) {
     match reply {
         // `deliver` handles it.
         Reply::Storage(_) => {}
-        Reply::Live(report) => {
-            for statement in shell::live::update(model, report).unwrap_or_default() {
-                model.with_run(|run, role, cx| statements::simulate_instead(run, role, cx, statement));
-            }
-        }
+        Reply::Live(report) => shell::live::take_report(model, report),
         Reply::Search(report) => search::on_worker_message(model, report),
         // Drafts have replaced the file meanwhile.
         Reply::CourseFile { file, .. }

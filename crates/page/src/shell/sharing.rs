@@ -193,14 +193,14 @@ fn capture_view(run: &Run) -> View {
         slowed: Some(SPEEDS[run.timeline.playback().stop]),
         told: run.timeline.caption().told.event.filter(|_| run.timeline.shows_event()).map(|event| event.0),
         selected: run.selection.and_then(highlight::format_attribute),
-        range: run.chart.range,
+        range: run.chart.range(),
     }
 }
 
 /// Restores the view stored in a link, ignoring items that do not exist.
 fn restore_view(run: &mut Run, cx: &mut Context, view: &View) {
     view.slowed.into_iter().for_each(|slowdown| run.timeline.playback_mut().choose_slowdown(slowdown));
-    run.chart.range = view.range;
+    run.chart.choose_range(view.range);
     if let Some(event) = view.told {
         run.timeline.describe_event(EventId(event));
     }

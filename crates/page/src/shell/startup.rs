@@ -5,7 +5,6 @@ use std::rc::Rc;
 use crate::features::chart;
 use crate::features::commands::console::state::InputHistory;
 use crate::features::history;
-use crate::features::inside;
 use crate::features::lessons::course::Course;
 use crate::features::runs::origins;
 use crate::features::runs::pending::Request;
@@ -60,11 +59,11 @@ impl Model {
         }
         Rc::make_mut(&mut model.visitor.course).review_state.daily = input.daily_challenge;
         model.with_run(|run, role, cx| {
-            input.close_up.into_iter().for_each(|server| inside::open(run, cx.screen, server));
+            input.close_up.into_iter().for_each(|server| run.step_inside(cx.screen).open(server));
             origins::warn(run, &mut cx.screen.notice, cx.effects);
             chart::sync(run, role, cx, None);
             history::sync(run, role, cx, None);
-            inside::sync(run, role, cx, None);
+            run.inside.sync(&run.timeline, run.selection, role, cx.screen, None);
         });
         model
     }

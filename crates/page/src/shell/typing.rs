@@ -5,9 +5,10 @@
 use crate::features::commands::console::command::page_commands;
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::editing;
+use crate::features::history::scrubbing::HistoryAction;
 use crate::features::real_servers::orders;
 use crate::features::runs::autosave::{self, needs_saving};
-use crate::model::action::{Action, Command, FieldAction, HistoryAction};
+use crate::model::action::{Action, Command, FieldAction};
 use crate::model::keys;
 use crate::model::msg::Effect;
 use crate::model::press::KeyPress;
@@ -49,7 +50,7 @@ impl WordTracker {
 /// Handles a character that was typed at this time of the page. `run_shortcut` carries out a shortcut.
 pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Action)) {
     let key = &press.key;
-    model.services.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
+    model.services.live.iter_mut().for_each(|live| live.hold_orders());
     let has_clicker = model.surface.has_clicker() || model.place.screen.is_blank;
     // While the History is shown, + and - zoom the History, and don't change the size of the text.
     let shortcut = keys::message_for(press);

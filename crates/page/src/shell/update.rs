@@ -13,11 +13,8 @@ use crate::features::article;
 use crate::features::branches::state::StepScope;
 use crate::features::chart::state::ChartScene;
 use crate::features::commands;
-use crate::features::compare;
-use crate::features::events;
 use crate::features::events::state::EventList;
 use crate::features::history::viewport::Scene;
-use crate::features::inside;
 use crate::features::inspector::selection::resume_after_message;
 use crate::features::lecture::notes_window::PresenterMsg;
 use crate::features::lecture::playing;
@@ -42,14 +39,13 @@ use crate::model::msg::{Effect, Msg};
 use crate::model::page::{Page, RunPage};
 use crate::model::run::Run;
 use crate::recording::Frame;
-use crate::shell::live::watching;
 use crate::shell::model::{LastKey, Model};
 use crate::shell::visit::{address, reload};
 use crate::shell::{self, actions, inputs, replies};
 use crate::sim::event::EventId;
 use crate::timeline;
 use crate::timeline::caption::CaptionText;
-use crate::timeline::job::{self, Job, Skip};
+use crate::timeline::job::{Job, Skip};
 use crate::timeline::last_statement::last_event_id;
 use crate::timeline::playback::Pause;
 
@@ -118,7 +114,7 @@ impl PictureKey {
         PictureKey {
             frame: run.timeline.frame().clone(),
             told: run.timeline.throttled_frame().told.clone(),
-            scene: run.viewport.scene.clone(),
+            scene: run.viewport.scene().cloned(),
             countdown: countdown_step(run),
         }
     }
@@ -179,7 +175,7 @@ pub fn find_page_turn(page: &Page, msg: &Msg) -> Option<PageTurn> {
     match msg {
         Msg::Action(Action::GoToStop(Direction::Onward)) | Msg::Input(Input::Notes(PresenterMsg::Next)) => {
             let is_covered = matches!(layers::list_open(page).next(), Some(Layer::Blank | Layer::Comparison));
-            let is_reading = page.run().is_none_or(|run| run.inside.uncovered.is_none())
+            let is_reading = page.run().is_none_or(|run| run.inside.uncovered().is_none())
                 && !is_covered
                 && !page.run().is_some_and(story::is_under_way);
             is_reading.then_some(PageTurn::ToEnd)
@@ -235,12 +231,12 @@ impl RenderKey {
             banner: Banner::of(page),
             lesson: page.lesson().cloned(),
             course: page.visitor.course.clone(),
-            event_list: page.run.event_list.clone(),
-            comparison: page.run.run_comparison.as_ref().map(|it| it.revision),
-            chart: page.run.chart.scene.clone(),
+            event_list: page.run.events.list().clone(),
+            comparison: page.run.compare.shown().map(|it| it.revision),
+            chart: page.run.chart.scene().cloned(),
             lacks_future: chart::future::is_missing(page),
-            comparison_progress: page.run.comparison_progress(),
-            decision: page.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
+            comparison_progress: page.run.compare.progress(&page.run.timeline),
+            decision: page.run.inside.shown().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
 }
@@ -279,8 +275,8 @@ pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
     if model.activity().run().is_some_and(|run| !run.stage.postponed.is_empty()) {
         model.with_run(stage::controls::resume_postponed);
     }
-    if model.services.live.is_some() {
-        watching::sync(model);
+    if let Some(live) = &mut model.services.live {
+        live.sync(model.place.activity.run_mut().map(Run::as_mut));
     }
     reload::finish(model);
     sync_views(model, wall);
@@ -309,9 +305,9 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
     run.timeline.throttle(wall, run.viewport.is_scrubbing());
     chart::sync(run, role, cx, wall);
     history::sync(run, role, cx, wall);
-    inside::sync(run, role, cx, wall);
+    run.inside.sync(&run.timeline, run.selection, role, cx.screen, wall);
     if Rc::ptr_eq(&run.timeline.throttled_frame().frame, run.timeline.frame()) {
-        events::sync(run, cx);
+        run.events.sync(&run.timeline, cx.screen, run.viewport.is_scrubbing());
         commands::transcript::sync(run, role, cx, wall.is_some());
     }
 }
@@ -319,7 +315,7 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
 fn tick(model: &mut Model, wall: f64) {
     let is_for_real_servers = model.try_with_run(|run, role, cx| advance_run(run, role, cx, wall));
     if is_for_real_servers.unwrap_or(model.activity().is_connecting()) {
-        watching::tick(model, wall);
+        shell::live::tick(model, wall);
     }
 }
 
@@ -330,16 +326,13 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
     }
 
     if cx.page(run, role).comparison_shown().is_some() {
-        if let Some(both) = run.run_comparison.as_mut().map(Rc::make_mut) {
-            both.advance(wall, run.timeline.playback());
-            job::play_slice(run.timeline.stopwatch(), 0, &mut |max| both.continue_recount(max));
-        }
+        run.compare.advance(&run.timeline, wall);
         return false;
     }
     if let Some(job) = run.timeline.job() {
         match *job {
             Job::FindStop(_) => story::waiting_press::repeat(run, role, cx),
-            Job::Compare => compare::run_slice(run, role, cx),
+            Job::Compare => run.compare.continue_job(&mut run.timeline),
             Job::Skip(_) => commands::skip::run_slice(run, role, cx),
             Job::Seek(goal) => run.timeline.continue_seek(goal),
             Job::Script { seek: Some(goal) } => {
@@ -363,8 +356,8 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
             } else if !run.timeline.playback().playing {
                 Navigator::new(run, role, cx).arrive_at_once();
             }
-            if run.inside.guesses_first {
-                inside::stop_before_decision(run, cx.screen, seen);
+            if run.inside.guesses_first() {
+                run.step_inside(cx.screen).stop_before_decision(seen);
             }
             run.timeline.age_caption(wall);
             guide::tick(run, wall);

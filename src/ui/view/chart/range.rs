@@ -19,7 +19,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     // The message changes while the run plays. Inside the component, that would reset what is being typed.
     html! {
         <>
-            <RangeFields range={page.run.chart.range} send={send.clone()} />
+            <RangeFields range={page.run.chart.range()} send={send.clone()} />
             if let Some(mistake) = describe_bad_range(page) { <p class="range-mistake" role="status">{ mistake.to_string() }</p> }
         </>
     }

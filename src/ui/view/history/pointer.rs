@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Props, forward};
-use crate::ui::state::model::action::HistoryAction;
+use crate::ui::state::features::history::scrubbing::HistoryAction;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 

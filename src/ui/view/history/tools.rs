@@ -7,9 +7,10 @@ use crate::diagram::{Entry, Level};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::features::history::scrubbing::HistoryAction;
 use crate::ui::state::features::history::scrubbing::open_target;
 use crate::ui::state::features::pictures::state::View;
-use crate::ui::state::model::action::{Action, HistoryAction, SeekAction, ToolAction};
+use crate::ui::state::model::action::{Action, SeekAction, ToolAction};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
@@ -44,7 +45,7 @@ pub(crate) fn view(level: Level, send: &Callback<Msg>) -> Html {
 
 /// Lists the events that the History has in sight.
 pub(crate) fn events_in_sight(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let Some(scene) = &page.run.viewport.scene else { return Html::default() };
+    let Some(scene) = page.run.viewport.scene() else { return Html::default() };
     let (from, to) = page.run.viewport.visible();
     let mut entries = scene.figure.entries(from, to);
     entries.retain(|entry| !(page.is_asking() && entry.is_verdict));

@@ -97,15 +97,15 @@ mod tests {
             [(3, Some(Check::VoteIsFree)), (86, Some(Check::EntryIsOfOwnTerm)), (940, None)]
         {
             let inside = open_at_mistake(number).run().inside.clone();
-            let rows = &inside.shown.unwrap().rows;
-            let marked = find_mistaken_row(rows, inside.mistake.unwrap());
+            let rows = &inside.shown().unwrap().rows;
+            let marked = find_mistaken_row(rows, inside.mistake().unwrap());
             assert_eq!(marked.map(|position| rows[position].check), check, "case {number}");
         }
     }
 
     #[test]
     fn a_copy_that_is_counted_on_sending_is_named_with_the_value_of_the_table() {
-        let copies = list_unconfirmed_copies(&open_at_mistake(649).run().inside.shown.clone().unwrap());
+        let copies = list_unconfirmed_copies(open_at_mistake(649).run().inside.shown().unwrap());
         assert_eq!(copies, [Action::SetMatchIndex { follower: ServerId(1), index: Index(2) }]);
     }
 }

@@ -33,7 +33,7 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let is_busy = page.run.timeline.playback().playing && !page.run.timeline.frame().cluster.loads.is_empty();
     let interval = is_busy.then(|| ((page.services.stopwatch)() / REFRESH_INTERVAL_MS) as u64);
     let events = events::Props {
-        listing: page.run.event_list.clone(),
+        listing: page.run.events.list().clone(),
         moment: Moment(page.run.timeline.frame().clone()),
         send: send.clone(),
     };

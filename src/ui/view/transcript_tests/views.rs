@@ -149,10 +149,10 @@ fn ring(run: &Run) -> Vec<String> {
 
 /// Prints the close-up. The check that decided has a star.
 pub(super) fn close_up(run: &Run) -> String {
-    let shown = run.inside.shown.as_ref().expect("the tool is open");
+    let shown = run.inside.shown().expect("the tool is open");
     let print = |Summary { name, fields }| join([name].into_iter().chain(fields), ", ");
     let mut lines = vec![format!("{} in: {}", shown.server, print(messages::of_cause(&shown.cause)))];
-    let count = run.inside.uncovered.unwrap_or(shown.rows.len());
+    let count = run.inside.uncovered().unwrap_or(shown.rows.len());
     for row in &shown.rows[..count] {
         let rule = questions::find_in_figure_2(row).map(|(_, it)| format!("[{it}] ")).unwrap_or_default();
         let values =
@@ -166,7 +166,7 @@ pub(super) fn close_up(run: &Run) -> String {
     }
     let memory = shown.memory_after(count);
     lines.push(aligned_logs(&AlignedLogs::of(shown, memory.as_ref(), None)));
-    if let Some(it) = memory.filter(|_| run.inside.uncovered.is_some()) {
+    if let Some(it) = memory.filter(|_| run.inside.uncovered().is_some()) {
         let vote = it.vote.map_or("nobody".into(), |id| id.to_string());
         lines.push(format!("so far: {}, term {}, vote for {vote}", it.role, it.term));
         return section("inside", lines);

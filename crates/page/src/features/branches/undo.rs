@@ -194,7 +194,8 @@ fn restore(run: &mut Run, role: &Role, cx: &mut Context, state: UndoStep) {
     if state.run_name != run.name && !run.branches.is_step_again {
         run.name.clone_from(&state.run_name);
         run.seen = state.text_hash;
-        (run.script, run.run_comparison) = (None, None);
+        run.script = None;
+        run.compare = Default::default();
     }
     (run.branches.all, run.branches.open) = (state.branches.clone(), state.open);
     run.demo.no_ending_after = state.no_ending_after;

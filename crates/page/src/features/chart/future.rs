@@ -1,12 +1,12 @@
 //! Plays the rest of a run in a copy, so that the chart is whole even if a link or a reload has opened the run in its middle.
 
-use crate::features::chart::state::ReplayedFuture;
+use crate::features::chart::state::{ChartState, ReplayedFuture};
 use crate::figures::clients::ClientRecord;
 use crate::model::activity::Role;
 use crate::model::layout::Tool;
 use crate::model::page::RunPage;
-use crate::model::run::Run;
 use crate::model::screen::Dialog;
+use crate::timeline::Timeline;
 use crate::timeline::job::{self, EVENTS_PER_BATCH};
 
 /// Returns whether the chart or its numbers are in use, and lack a part of the run.
@@ -18,33 +18,33 @@ pub(crate) fn is_missing(page: &RunPage) -> bool {
         && (page.shows_chart()
             || page.screen.tool() == Some(Tool::Figures)
             || matches!(page.screen.dialog, Some(Dialog::Share | Dialog::Picture)))
-        && find_current(run).is_none_or(|future| future.player.is_some())
+        && find_current(&run.chart, &run.timeline).is_none_or(|future| future.player.is_some())
 }
 
 /// Returns what the clients have seen as far as the copy has been played; `None` if there is no copy of this run.
-pub(super) fn find_record(run: &Run) -> Option<&ClientRecord> {
-    find_current(run).map(|future| &future.record)
+pub(super) fn find_record<'a>(chart: &'a ChartState, timeline: &Timeline) -> Option<&'a ClientRecord> {
+    find_current(chart, timeline).map(|future| &future.record)
 }
 
-fn find_current(run: &Run) -> Option<&ReplayedFuture> {
-    run.chart
+fn find_current<'a>(chart: &'a ChartState, timeline: &Timeline) -> Option<&'a ReplayedFuture> {
+    chart
         .future
         .as_ref()
-        .filter(|it| (it.edition, it.end) == (run.timeline.player().edition(), run.timeline.latest()))
+        .filter(|it| (it.edition, it.end) == (timeline.player().edition(), timeline.latest()))
 }
 
 /// Does one frame's part of the replay.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn play_slice(run: &mut Run) {
-    let end = run.timeline.latest();
-    let is_current = find_current(run).is_some();
-    let begun = run.chart.future.take().filter(|_| is_current).and_then(|future| future.player);
-    let mut player = begun.unwrap_or_else(|| Box::new(run.timeline.player().clone()));
+pub(super) fn play_slice(chart: &mut ChartState, timeline: &Timeline) {
+    let end = timeline.latest();
+    let is_current = find_current(chart, timeline).is_some();
+    let begun = chart.future.take().filter(|_| is_current).and_then(|future| future.player);
+    let mut player = begun.unwrap_or_else(|| Box::new(timeline.player().clone()));
     let is_done =
-        job::play_slice(run.timeline.stopwatch(), EVENTS_PER_BATCH, &mut |max| player.seek_towards(end, max));
+        job::play_slice(timeline.stopwatch(), EVENTS_PER_BATCH, &mut |max| player.seek_towards(end, max));
     let mut record = player.known_clients().clone();
     record.advance_to(player.now());
     let player = (!is_done).then_some(player);
-    run.chart.future = Some(ReplayedFuture { edition: run.timeline.player().edition(), end, player, record });
-    run.chart.scene = None;
+    chart.future = Some(ReplayedFuture { edition: timeline.player().edition(), end, player, record });
+    chart.scene = None;
 }

@@ -9,26 +9,40 @@ use crate::recording::{Frame, Player};
 #[derive(Clone, Default)]
 pub struct ChartState {
     /// The range that the visitor has chosen; `None` for the whole run. Pictures of the History use it too.
-    pub range: Option<TimeRange>,
+    pub(super) range: Option<TimeRange>,
     /// The request whose mark was pressed last.
-    pub picked: Option<Request>,
+    pub(super) picked: Option<Request>,
     /// `None` while the chart isn't shown.
-    pub scene: Option<Rc<ChartScene>>,
+    pub(super) scene: Option<Rc<ChartScene>>,
     /// The real microseconds since `scene` was made.
-    pub age: f64,
+    pub(super) age: f64,
     /// `None` unless the chart has needed a part of the run that the run's own player hasn't played.
-    pub future: Option<ReplayedFuture>,
+    pub(super) future: Option<ReplayedFuture>,
+}
+
+impl ChartState {
+    pub fn range(&self) -> Option<TimeRange> {
+        self.range
+    }
+
+    pub(crate) fn choose_range(&mut self, range: Option<TimeRange>) {
+        self.range = range;
+    }
+
+    pub fn scene(&self) -> Option<&Rc<ChartScene>> {
+        self.scene.as_ref()
+    }
 }
 
 /// A copy of a run that is played to its end, beyond the playhead.
 #[derive(Clone)]
-pub struct ReplayedFuture {
+pub(super) struct ReplayedFuture {
     /// The edition of the run's player. The copy is void once that or the run's end changes.
-    pub edition: u32,
-    pub end: Time,
+    pub(super) edition: u32,
+    pub(super) end: Time,
     /// `None` once it has reached the end.
-    pub player: Option<Box<Player>>,
-    pub record: ClientRecord,
+    pub(super) player: Option<Box<Player>>,
+    pub(super) record: ClientRecord,
 }
 
 /// What the chart is drawn from. The `Rc` around it changes only if the picture may have.

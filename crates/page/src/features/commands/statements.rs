@@ -7,7 +7,6 @@ use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::line::LineContent;
 use crate::features::commands::{Outcome, queue};
 use crate::features::demo;
-use crate::features::inside;
 use crate::features::lessons;
 use crate::features::real_servers::orders;
 use crate::features::story::notes;
@@ -78,7 +77,7 @@ fn simulate(
         Ok(change) => change,
         Err(why) => {
             let why = refuse(run, why);
-            inside::show_refusal(run, cx.screen, &statement);
+            run.step_inside(cx.screen).show_refusal(&statement);
             if let Some(offer) = offer_to_break_rule(&cx.page(run, role), statement) {
                 cx.screen.notice = Some(offer);
             }

@@ -6,15 +6,13 @@ use crate::base::selection::Selection;
 use crate::features::commands;
 use crate::features::commands::console::{command, mistakes};
 use crate::features::commands::named_clients::NamedClients;
-use crate::features::compare::state::{Pressed, RunComparison, WhatIfAction};
+use crate::features::compare::state::{Compare, Pressed, RunComparison, WhatIfAction};
 use crate::features::compare::what_if::Order;
 use crate::features::lessons::requests::names_client;
 use crate::features::stage::state::{Mistake, Stage};
-use crate::model::activity::Role;
 use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;
 use crate::model::policy::{Policy, Refusal};
-use crate::model::run::Run;
 use crate::recording::Player;
 use crate::script::Line;
 use crate::sim::packet::Pattern;
@@ -22,9 +20,8 @@ use crate::sim::statement::Statement;
 use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: WhatIfAction) {
-    let policy = cx.page(run, role).policy();
-    let Some(both) = run.run_comparison.as_mut().map(Rc::make_mut) else { return };
+pub fn update(compare: &mut Compare, policy: Policy, cx: &mut Context, msg: WhatIfAction) {
+    let Some(both) = compare.shown.as_mut().map(Rc::make_mut) else { return };
     let is_item = cx.lecture.is_at_comparison();
     let pressed = both.pressed.take();
     let refusal = std::mem::take(&mut both.refusal);

@@ -13,6 +13,27 @@ use crate::story::turning::stops::Position;
 use crate::timeline::segment::Segment;
 use crate::timeline::stop_search::StopSearch;
 
+/// A run's comparison with another.
+#[derive(Clone, Default)]
+pub struct Compare {
+    pub(super) shown: Option<Rc<RunComparison>>,
+    /// The two runs that the job plays, if it is `Job::Compare`.
+    pub(super) pending: Option<Box<PendingComparison>>,
+    pub(super) error: String,
+}
+
+impl Compare {
+    /// Returns the latest comparison, which stays after its dialog has closed.
+    pub fn shown(&self) -> Option<&Rc<RunComparison>> {
+        self.shown.as_ref()
+    }
+
+    /// Returns why two runs could not be compared; empty if they could.
+    pub fn error(&self) -> &str {
+        &self.error
+    }
+}
+
 /// Two runs that are shown at the same time.
 #[derive(Clone, Debug)]
 pub struct RunComparison {
@@ -57,16 +78,17 @@ pub struct RunComparison {
 
 /// Two runs that are being played to their end, after which they are shown.
 #[derive(Clone, Debug)]
-pub struct PendingComparison {
-    pub comparer: Comparer,
-    pub names: [String; 2],
+pub(super) struct PendingComparison {
+    pub(super) comparer: Comparer,
+    pub(super) names: [String; 2],
     /// The commands that wait in each run.
-    pub queues: [Queue; 2],
-    pub other: OtherRun,
-    pub end: Time,
-    pub until: Time,
+    pub(super) queues: [Queue; 2],
+    pub(super) other: OtherRun,
+    pub(super) end: Time,
+    pub(super) until: Time,
+    pub(super) view: ComparedView,
     /// Where the comparison opens; `None` for its first difference.
-    pub bookmark: Option<ComparisonBookmark>,
+    pub(super) bookmark: Option<ComparisonBookmark>,
 }
 
 /// The visitor's changes to both compared runs. They never reach the open run.

@@ -23,7 +23,7 @@ pub fn collect(page: &RunPage) -> Highlights {
     let Some(figure) = page.run.viewport.figure() else { return found };
     let find = |id: EventId| why::find(page.run.timeline.player().kept_events(), id);
     let causes =
-        page.run.explanation.iter().flat_map(|asked| &asked.why.steps).filter_map(|step| find(step.event));
+        page.run.explanation.iter().flat_map(|asked| &asked.why().steps).filter_map(|step| find(step.event));
     causes.for_each(|event| found.add_event(figure, event));
     for selection in [page.run.selection, page.run.hovered].into_iter().flatten() {
         match selection {

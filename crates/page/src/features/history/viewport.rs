@@ -37,8 +37,8 @@ const FAR: i32 = i32::MAX / 4;
 pub struct Viewport {
     /// The measured size, in pixels of the screen; `None` before the History was first shown.
     size: Option<(f64, f64)>,
-    pub level: Level,
-    pub room: Room,
+    pub(super) level: Level,
+    pub(super) room: Room,
     /// The layout of the part of the run around the picture; `None` while the History is closed.
     sheet: Option<Box<Sheet>>,
     /// The value of `Player::edition` when `sheet` was last checked against the run; `None` if `sheet` must be checked
@@ -49,22 +49,22 @@ pub struct Viewport {
     /// The scroll position: the position in the figure at which the picture begins.
     left: f64,
     /// Whether the user has scrolled away, so that the picture doesn't move with the playhead.
-    pub is_panned: bool,
+    pub(super) is_panned: bool,
     /// The event that the user has pressed. It stays in the middle of the picture while the playhead is at it.
-    pub chosen: Option<EventId>,
+    pub(super) chosen: Option<EventId>,
     playhead: i32,
-    pub gesture: Gesture,
-    pub scene: Option<Rc<Scene>>,
+    pub(super) gesture: Gesture,
+    pub(super) scene: Option<Rc<Scene>>,
 }
 
 /// What the pointer is doing.
 #[derive(Clone, Copy, Default)]
 pub struct Gesture {
-    pub press: Option<Press>,
+    pub(super) press: Option<Press>,
     /// The distance between the two fingers of a pinch, and the position of their midpoint, when they last moved.
-    pub pinch: Option<(f64, f64)>,
+    pub(super) pinch: Option<(f64, f64)>,
     /// The sum of the logarithms of the zoom factors that haven't yet caused a change of the zoom level.
-    pub zoom: f64,
+    pub(super) zoom: f64,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -131,6 +131,20 @@ impl Scene {
 }
 
 impl Viewport {
+    pub fn level(&self) -> Level {
+        self.level
+    }
+
+    /// Returns what the view draws; `None` while the History is closed.
+    pub fn scene(&self) -> Option<&Rc<Scene>> {
+        self.scene.as_ref()
+    }
+
+    /// Lets the picture move with the playhead again.
+    pub(crate) fn return_to_playhead(&mut self) {
+        self.is_panned = false;
+    }
+
     pub fn size(&self) -> (f64, f64) {
         self.size.unwrap_or(DEFAULT_SIZE)
     }

@@ -12,29 +12,76 @@ use crate::story::inside::CloseUp;
 #[derive(Clone, Debug, Default)]
 pub struct Inside {
     /// The server that is looked into while none is selected, as in a lesson; `None` shows all servers then.
-    pub server: Option<ServerId>,
-    pub shown: Option<Rc<CloseUp>>,
+    pub(super) server: Option<ServerId>,
+    pub(super) shown: Option<Rc<CloseUp>>,
     /// The rule that the server breaks in `shown`; `None` except at the stop of a story that tells of this mistake.
-    pub mistake: Option<Rule>,
+    pub(super) mistake: Option<Rule>,
     /// The moment for which `shown` is right.
-    pub valid_at: Option<Viewpoint>,
+    pub(super) valid_at: Option<Viewpoint>,
     /// Whether the server has handled heartbeats since the decision that is shown.
-    pub is_quiet_since: bool,
+    pub(super) is_quiet_since: bool,
     /// The real microseconds of play since `shown` has changed.
-    pub age: f64,
-    pub guesses_first: bool,
+    pub(super) age: f64,
+    pub(super) guesses_first: bool,
     /// The number of uncovered checks while time stands just before the decision that is shown; otherwise `None`.
-    pub uncovered: Option<usize>,
+    pub(super) uncovered: Option<usize>,
+}
+
+impl Inside {
+    /// Returns the tool as a bookmark has kept it.
+    pub(crate) fn restore(server: Option<ServerId>, guesses_first: bool) -> Inside {
+        Inside { server, guesses_first, ..Inside::default() }
+    }
+
+    /// Returns the tool for a run that replaces its own.
+    pub(crate) fn for_next_run(self) -> Inside {
+        Inside { valid_at: None, shown: None, ..self }
+    }
+
+    pub fn server(&self) -> Option<ServerId> {
+        self.server
+    }
+
+    pub fn shown(&self) -> Option<&Rc<CloseUp>> {
+        self.shown.as_ref()
+    }
+
+    /// Returns the message in flight whose arrival the close-up foresees.
+    pub fn awaited_message(&self) -> Option<MessageId> {
+        self.valid_at?.message
+    }
+
+    pub fn mistake(&self) -> Option<Rule> {
+        self.mistake
+    }
+
+    pub fn is_quiet_since(&self) -> bool {
+        self.is_quiet_since
+    }
+
+    pub fn guesses_first(&self) -> bool {
+        self.guesses_first
+    }
+
+    pub fn uncovered(&self) -> Option<usize> {
+        self.uncovered
+    }
+
+    /// Lets a story mark the rule that the server breaks, and returns the close-up for further marks.
+    pub(crate) fn mark(&mut self, mistake: Option<Rule>) -> Option<&mut CloseUp> {
+        self.mistake = mistake;
+        self.shown.as_mut().map(Rc::make_mut)
+    }
 }
 
 /// Everything that a close-up depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Viewpoint {
-    pub revision: u32,
-    pub event: EventId,
-    pub server: Option<ServerId>,
+pub(super) struct Viewpoint {
+    pub(super) revision: u32,
+    pub(super) event: EventId,
+    pub(super) server: Option<ServerId>,
     /// The selected message in flight.
-    pub message: Option<MessageId>,
+    pub(super) message: Option<MessageId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

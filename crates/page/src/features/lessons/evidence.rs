@@ -1,7 +1,6 @@
 //! Makes the picture, the marks and the caption show the point of the open step, and not what happened before it.
 
 use crate::check::Violation;
-use crate::features::inside;
 use crate::features::lessons::state::LessonState;
 use crate::features::lessons::subject::{claim_of, is_about_logs, list_lines};
 use crate::lesson::view::View;
@@ -76,7 +75,7 @@ pub(super) fn restore_close_up(run: &mut Run, cx: &mut Context) {
     if let Some(View::Inside(server)) = cx.screen.lesson_view
         && shows_close_up(cx.screen)
     {
-        inside::open(run, cx.screen, server);
+        run.step_inside(cx.screen).open(server);
     }
 }
 

@@ -5,7 +5,6 @@ use std::iter::successors;
 use crate::features::real_servers::state::{Highlight, HighlightKind, Live};
 use crate::live::journal::Admin;
 use crate::live::order::Order;
-use crate::model::run::Run;
 use crate::raft::note::Note;
 use crate::raft::{Micros, Time};
 use crate::recording::Moment;
@@ -14,6 +13,7 @@ use crate::recording::timeline::Category;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::statement::Statement;
 use crate::store::text;
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::why;
 use crate::words::language::phrase;
@@ -100,41 +100,40 @@ fn describe_change(statement: &Statement) -> Option<String> {
     statement.to_string().split(" @").next().map(String::from)
 }
 
-/// Plays the highlight from just before its beginning, as slowly as an audience can bear.
-pub(crate) fn replay(run: &mut Run, live: &mut Live) {
-    let Some(Highlight { began, ended, .. }) = live.highlight else { return };
-    run.timeline.playback_mut().slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
-    (run.selection, run.explanation) = (None, None);
-    run.timeline
-        .seek(Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(run.timeline.playback().slowdown()))));
-    run.timeline.playback_mut().play();
+/// Plays the highlight from just before its beginning, as slowly as an audience can bear. Returns `false` if there is none.
+pub(crate) fn replay(timeline: &mut Timeline, live: &mut Live) -> bool {
+    let Some(Highlight { began, ended, .. }) = live.highlight else { return false };
+    timeline.playback_mut().slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
+
+    timeline.seek(Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(timeline.playback().slowdown()))));
+    timeline.playback_mut().play();
     live.replays_highlight = true;
+    true
 }
 
 /// Pauses a replay at the end of the highlight.
-pub(crate) fn stop_at_end(run: &mut Run, live: &mut Live) {
+pub(crate) fn stop_at_end(timeline: &mut Timeline, live: &mut Live) {
     if live.replays_highlight
-        && let Some(highlight) =
-            live.highlight.clone().filter(|highlight| run.timeline.now() >= highlight.ended)
+        && let Some(highlight) = live.highlight.clone().filter(|highlight| timeline.now() >= highlight.ended)
     {
-        show_end(run, live, &highlight);
+        show_end(timeline, live, &highlight);
     }
 }
 
 /// Goes to the end of the highlight, and returns the event to explain; `None` if there is no highlight.
-pub(crate) fn explain(run: &mut Run, live: &mut Live) -> Option<EventId> {
+pub(crate) fn explain(timeline: &mut Timeline, live: &mut Live) -> Option<EventId> {
     let highlight = live.highlight.clone()?;
     // The events that led to it may no longer be in memory.
-    run.timeline.move_to(Moment::end_of(Time(highlight.began.0.saturating_sub(1))));
-    run.timeline.play_until(highlight.ended);
-    show_end(run, live, &highlight);
+    timeline.move_to(Moment::end_of(Time(highlight.began.0.saturating_sub(1))));
+    timeline.play_until(highlight.ended);
+    show_end(timeline, live, &highlight);
     Some(highlight.event)
 }
 
-fn show_end(run: &mut Run, live: &mut Live, highlight: &Highlight) {
+fn show_end(timeline: &mut Timeline, live: &mut Live, highlight: &Highlight) {
     live.replays_highlight = false;
-    run.timeline.playback_mut().pause(Pause::Waiting);
-    run.timeline.set_shows_event(true);
-    run.timeline.move_to_event(highlight.event);
-    run.timeline.describe_event(highlight.event);
+    timeline.playback_mut().pause(Pause::Waiting);
+    timeline.set_shows_event(true);
+    timeline.move_to_event(highlight.event);
+    timeline.describe_event(highlight.event);
 }

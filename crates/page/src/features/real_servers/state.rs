@@ -49,26 +49,54 @@ pub enum OrderReply {
 /// Everything about the real cluster. It stays while other runs are open.
 #[derive(Clone, Default)]
 pub struct Live {
-    pub connection: Connection,
+    pub(super) connection: Connection,
     /// The number of connections that were asked for so far.
-    pub connections: u32,
+    pub(super) connections: u32,
     /// Microseconds of watching since the cluster last sent something.
-    pub silence: f64,
+    pub(super) silence: f64,
     /// `None` until the first recording arrives.
-    pub feed: Option<Feed>,
+    pub(super) feed: Option<Feed>,
     /// The player that is catching up with a new recording; `None` once it has replaced the model's player.
-    pub loading: Option<Loading>,
-    pub outbox: Outbox,
+    pub(super) loading: Option<Loading>,
+    pub(super) outbox: Outbox,
     /// The latest statement's answer; empty if nothing was sent since the page went live.
-    pub answer: String,
-    pub highlight: Option<Highlight>,
+    pub(super) answer: String,
+    pub(super) highlight: Option<Highlight>,
     /// Whether time stops at the end of `highlight`.
-    pub replays_highlight: bool,
-    /// A difference between the replay and the servers that waits to be shown until the run is loaded.
-    pub early_difference: Option<String>,
+    pub(super) replays_highlight: bool,
+    /// A warning that the replay differs from the servers, which waits until the run is loaded.
+    pub(super) early_warning: Option<String>,
 }
 
 impl Live {
+    pub fn connection(&self) -> &Connection {
+        &self.connection
+    }
+
+    pub(crate) fn connections(&self) -> u32 {
+        self.connections
+    }
+
+    /// Returns whether a recording is being replayed off screen.
+    pub(crate) fn is_loading(&self) -> bool {
+        self.loading.is_some()
+    }
+
+    /// Returns whether a statement has gone to the servers since the page went live.
+    pub(crate) fn has_orders(&self) -> bool {
+        !self.answer.is_empty()
+    }
+
+    #[cfg(test)]
+    pub(crate) fn outbox(&self) -> &Outbox {
+        &self.outbox
+    }
+
+    /// Holds a shortcut's statement back for longer, because another key was pressed.
+    pub(crate) fn hold_orders(&mut self) {
+        self.outbox.waited = 0.0;
+    }
+
     /// Returns the effect that replaces the connection. What the earlier one still reports is dropped.
     pub fn connect(&mut self, after_millis: u32) -> Effect {
         self.connections += 1;

@@ -2,7 +2,6 @@
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
-use crate::features::inside;
 use crate::features::lessons::state::LessonAction;
 use crate::features::screen::{close_menu, close_tool};
 use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
@@ -147,7 +146,8 @@ fn steps_through_inside(page: &Page, direction: Direction) -> bool {
     let Some(run) = page.run() else { return false };
     let is_narrated = !matches!(page.layout().narrator, None | Some(Narrator::Card));
     let is_free = !is_narrated && !page.surface.passes_on_input();
-    is_free && inside::current(run).is_some() || inside::has_more_to_guess(run, direction)
+    is_free && run.close_up().is_some()
+        || run.inside.has_more_to_guess(&run.timeline, run.selection, direction)
 }
 
 /// Returns what a press of Escape does: it stops a long wait, leaves a field, or closes one layer. It never leaves a

@@ -78,7 +78,8 @@ fn links(run: &Run) -> Vec<Selection> {
         Some(Selection::Link(Ends { from: Party::Server(id), .. })) => Some(id),
         _ => None,
     };
-    let Some(one) = run.selected_server().or(of_link).or(machines.keys().next().copied()) else {
+    let Some(one) = run.selection.and_then(Selection::server).or(of_link).or(machines.keys().next().copied())
+    else {
         return vec![];
     };
     let others = machines.keys().filter(|other| **other != one);

@@ -25,7 +25,8 @@ pub(crate) fn start_if_needed(run: &mut Run, role: &mut Role, cx: &mut Context) 
             return false;
         }
         // The line about the "what if" names this statement.
-        presses::update(run, role, cx, WhatIfAction::Submit(start.to_string()));
+        let policy = cx.page(run, role).policy();
+        presses::update(&mut run.compare, policy, cx, WhatIfAction::Submit(start.to_string()));
         return cx.page(run, role).comparison_shown().is_some_and(|both| both.refusal.is_empty());
     }
     // After Undo, a step is as its lesson left it, and starting the timers would begin another "what if".

@@ -15,10 +15,7 @@ mod steps;
 #[cfg(test)]
 mod tests;
 
-use std::rc::Rc;
-
 use crate::facts::lost_entries;
-use crate::features::inside;
 use crate::features::rules::worker::list_harms;
 use crate::model::layout::Tool;
 use crate::model::run::Run;
@@ -64,10 +61,12 @@ pub(crate) fn on_arrival(run: &mut Run, screen: &mut Screen, note_number: usize)
     if is_mistake
         || forgets && position < note_number && has_restarted_or_voted(run.timeline.player(), server)
     {
-        inside::open_at_last_input(run, screen, server);
-        run.inside.mistake = rule.filter(|_| is_mistake);
-        if rule == Some(Rule::PersistTerm) && !is_mistake {
-            run.inside.shown.iter_mut().for_each(|shown| mark_new_term(Rc::make_mut(shown)));
+        run.step_inside(screen).open_at_last_input(server);
+        if let Some(shown) = run.inside.mark(rule.filter(|_| is_mistake))
+            && rule == Some(Rule::PersistTerm)
+            && !is_mistake
+        {
+            mark_new_term(shown);
         }
     } else {
         screen.close_if_open(Tool::Inside);

@@ -2,7 +2,9 @@
 
 use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
-use crate::why::{Subject, Why};
+use crate::timeline::Timeline;
+use crate::why::{self, Subject, Why};
+use crate::words;
 
 /// A user action in the "Why?" view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,8 +25,35 @@ pub enum ExplainAction {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenExplanation {
     /// The text about the request or outage that was pressed in the clients' chart; empty for any other question.
-    pub request: String,
-    pub why: Why,
+    request: String,
+    why: Why,
     /// A sentence for each effect of the explained event.
-    pub news: Vec<String>,
+    news: Vec<String>,
+}
+
+impl OpenExplanation {
+    /// Explains `subject` at the playhead; `None` if it doesn't exist there.
+    pub(super) fn of(timeline: &Timeline, subject: Subject, request: String) -> Option<OpenExplanation> {
+        let events = match subject {
+            Subject::Event(_) => timeline.player().kept_events(),
+            _ => timeline.player().events(),
+        };
+        let why = why::why_among(&timeline.frame().cluster, &timeline.frame().violations, events, subject)?;
+        let event = why.event.and_then(|id| why::find(events, id));
+        let news =
+            event.iter().flat_map(|event| &event.news).map(|news| words::sentence(news).text).collect();
+        Some(OpenExplanation { request, why, news })
+    }
+
+    pub fn request(&self) -> &str {
+        &self.request
+    }
+
+    pub fn why(&self) -> &Why {
+        &self.why
+    }
+
+    pub fn news(&self) -> &[String] {
+        &self.news
+    }
 }

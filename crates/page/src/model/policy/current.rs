@@ -33,7 +33,7 @@ fn find_owner(page: &Page) -> Owner {
     match role {
         Role::Lesson(_) => Owner::Task,
         Role::Live if run.timeline.is_live() => Owner::RealServers {
-            has_orders: page.services.live.as_ref().is_some_and(|live| !live.answer.is_empty()),
+            has_orders: page.services.live.as_ref().is_some_and(|live| live.has_orders()),
         },
         Role::FreePlay | Role::Story(Story::Demo) if has_lines_left => Owner::Script,
         Role::Story(Story::Demo) if page.is_run_of_figure_2() => Owner::Story,

@@ -246,24 +246,21 @@ fn branches_are_kept_with_the_run() {
 fn compared_branches_share_a_playhead() {
     let (mut model, _) = model_with_two_branches();
     update(&mut model, CompareAction::Branch(0));
-    let beside = model.run().run_comparison.clone().unwrap();
+    let beside = model.run().compare.shown().cloned().unwrap();
     let first = beside.comparison.first.clone().unwrap();
     assert_eq!((beside.at, model.place.screen.dialog), (first.at, Some(Dialog::Comparison)));
     assert_eq!(beside.names[1], "Main");
     update(&mut model, CompareAction::Step(Direction::Back));
-    let before = model.run().run_comparison.clone().unwrap();
+    let before = model.run().compare.shown().cloned().unwrap();
     assert!(before.at < first.at && before.told[0] == before.told[1]);
     update(&mut model, CompareAction::Step(Direction::Onward));
-    assert!(model.run().run_comparison.as_ref().unwrap().at > before.at);
+    assert!(model.run().compare.shown().unwrap().at > before.at);
 
     update(&mut model, CompareAction::With("set latency=40..60ms".into()));
-    assert_eq!(model.run().run_comparison.as_ref().unwrap().names[1], "With latency=40..60ms");
+    assert_eq!(model.run().compare.shown().unwrap().names[1], "With latency=40..60ms");
     update(&mut model, CompareAction::With("kill S1".into()));
     assert!(
-        model
-            .run()
-            .comparison_error
-            .starts_with("A setting, a rule, a seed or a rolling restart is expected")
+        model.run().compare.error().starts_with("A setting, a rule, a seed or a rolling restart is expected")
     );
 }
 
@@ -380,8 +377,8 @@ fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
     }
     for (line, name) in [("mend persist-vote", "With the rule"), ("latency=5ms", "With latency=5ms")] {
         update(&mut model, CompareAction::With(line.into()));
-        assert_eq!(model.run().comparison_error, "");
-        let beside = model.run().run_comparison.clone().unwrap();
+        assert_eq!(model.run().compare.error(), "");
+        let beside = model.run().compare.shown().cloned().unwrap();
         assert_eq!(beside.names[1], name);
         assert!(beside.comparison.first.is_some(), "{line} makes a difference");
         let mended = line.starts_with("mend");

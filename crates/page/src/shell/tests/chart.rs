@@ -15,7 +15,7 @@ use crate::raft::Micros;
 const DEAD: [&str; 3] = ["kill S1", "kill S2", "kill S3"];
 
 fn summarize(model: &Model) -> Summary {
-    let scene = model.run().chart.scene.as_ref().expect("the chart is shown");
+    let scene = model.run().chart.scene().expect("the chart is shown");
     scene.record.summarize(scene.range.unwrap_or(TimeRange::up_to(scene.record.until())))
 }
 
@@ -58,7 +58,7 @@ fn a_mark_leads_to_its_request_and_the_chart_keeps_the_future() {
     let slow = chart::list_notable(&chart::collect_record(&model.run_page()), before.range)[0];
     update(&mut model, ChartAction::Pick(slow));
     assert_eq!((model.run().timeline.now(), model.place.screen.tool()), (slow.time().to, Some(Tool::Why)));
-    let text = &model.run().explanation.as_ref().unwrap().request;
+    let text = model.run().explanation.as_ref().unwrap().request();
     assert!(text.contains("c7 entered SET") && text.contains("leader S1 crashed"), "{text}");
     assert_eq!(summarize(&model), before);
 }
@@ -99,7 +99,7 @@ fn a_comparison_counts_a_request_that_the_page_could_not_send() {
     enter_all(&mut model, &[&DEAD[..], &["SET k v", "run 2s"]].concat());
     update(&mut model, ToolAction::Toggle(Pane::Chart));
     update(&mut model, CompareAction::With("set prevote=on".into()));
-    let both = model.run().run_comparison.as_ref().unwrap();
+    let both = model.run().compare.shown().unwrap();
     assert_eq!(both.view, ComparedView::Results);
     assert!(both.comparison.table().contains(&("operations still waiting", "1".into(), "1".into())));
 }
@@ -113,8 +113,8 @@ fn a_pressed_outage_is_explained_at_its_start() {
     update(&mut model, ChartAction::PickOutage(outage));
     assert_eq!((model.run().timeline.now(), model.place.screen.tool()), (outage.time.from, Some(Tool::Why)));
     let explanation = model.run().explanation.as_ref().unwrap();
-    assert!(explanation.request.ends_with("That began when S1 crashed."), "{}", explanation.request);
-    assert!(explanation.why.sentence.starts_with("S1 crashes"), "{}", explanation.why.sentence);
+    assert!(explanation.request().ends_with("That began when S1 crashed."), "{}", explanation.request());
+    assert!(explanation.why().sentence.starts_with("S1 crashes"), "{}", explanation.why().sentence);
 }
 
 #[test]
@@ -158,8 +158,5 @@ fn an_impossible_range_gets_a_message() {
 fn like_etcd_is_compared_under_its_name() {
     let mut model = five_servers();
     update(&mut model, CompareAction::With("like etcd".into()));
-    assert_eq!(
-        model.run().run_comparison.as_ref().unwrap().names,
-        ["Normal timeouts and options", "Like etcd"]
-    );
+    assert_eq!(model.run().compare.shown().unwrap().names, ["Normal timeouts and options", "Like etcd"]);
 }

@@ -36,7 +36,7 @@ fn open_script(script: &str) -> Model {
 
 fn compare(model: &mut Model, change: &str) {
     update(model, CompareAction::With(change.into()));
-    assert_eq!(model.run().comparison_error, "");
+    assert_eq!(model.run().compare.error(), "");
 }
 
 fn shown(model: &Model) -> &RunComparison {
@@ -165,7 +165,7 @@ fn a_damaged_bookmark_opens_what_it_can() {
             opens.then_some(true),
             "{text}"
         );
-        assert_eq!(model.run().comparison_error, "");
+        assert_eq!(model.run().compare.error(), "");
     }
 }
 

@@ -187,11 +187,11 @@ fn a_story_names_the_wrong_step_and_no_correct_one_beside_it() {
 fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_help() {
     let mut model = open_at_mistake(940);
     let read_disk = |model: &Model| {
-        let disk = model.run().inside.shown.as_ref()?.after.disk.after_a_crash();
+        let disk = model.run().inside.shown()?.after.disk.after_a_crash();
         Some((disk.current_term.0, disk.voted_for))
     };
     assert_eq!(
-        (read_disk(&model), model.run().inside.mistake),
+        (read_disk(&model), model.run().inside.mistake()),
         (Some((0, Some(SENDER))), Some(Rule::PersistTerm))
     );
     update(&mut model, NEXT);
@@ -203,12 +203,10 @@ fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_he
         stops::of_notes(&model.run_page()).1,
         "S2 restarts. Its disk has the vote for S1, but still term 0."
     );
-    assert_eq!((read_disk(&model), model.run().inside.mistake), (Some((0, Some(SENDER))), None));
+    assert_eq!((read_disk(&model), model.run().inside.mistake()), (Some((0, Some(SENDER))), None));
     update(&mut model, NEXT);
     assert!(stops::of_notes(&model.run_page()).1.contains("a new term clears the stored vote for S1"));
-    assert!(
-        model.run().inside.shown.as_ref().unwrap().rows.iter().find(|row| row.decides).unwrap().adopts_term()
-    );
+    assert!(model.run().inside.shown().unwrap().rows.iter().find(|row| row.decides).unwrap().adopts_term());
     assert!(tell(940).concat().contains("S2 confirms SET x 2 to S3 without storing it"));
 }
 

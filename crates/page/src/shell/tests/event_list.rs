@@ -28,13 +28,14 @@ fn filter(model: &mut Model, filter: Filter) {
 }
 
 fn texts(model: &Model) -> Vec<&str> {
-    model.run().event_list.rows.iter().map(|row| row.text.as_str()).collect()
+    model.run().events.list().rows.iter().map(|row| row.text.as_str()).collect()
 }
 
 fn current_row(model: &Model) -> &ListedRow {
     model
         .run()
-        .event_list
+        .events
+        .list()
         .rows
         .iter()
         .find(|row| row.place == RowPosition::Here)
@@ -44,7 +45,7 @@ fn current_row(model: &Model) -> &ListedRow {
 #[test]
 fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
     let mut model = with_event_list();
-    let all = model.run().event_list.count.0;
+    let all = model.run().events.list().count.0;
     assert_eq!(all, model.run().timeline.player().kept_events().len());
     let open = Filter::default;
     for (one, wanted) in [
@@ -58,7 +59,7 @@ fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
         filter(&mut model, one.clone());
         let found = texts(&model);
         assert!(found.iter().any(|text| text.contains(wanted)), "{one:?}: {found:?}");
-        assert!(model.run().event_list.count.0 < all, "{one:?}");
+        assert!(model.run().events.list().count.0 < all, "{one:?}");
     }
     filter(&mut model, Filter { text: "no such words".into(), ..open() });
     assert!(texts(&model).is_empty());
@@ -68,14 +69,14 @@ fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
 fn choosing_an_event_seeks_to_it_and_describes_it() {
     let mut model = with_event_list();
     filter(&mut model, Filter { text: "leads term 1".into(), ..Filter::default() });
-    let row = model.run().event_list.rows[0].clone();
+    let row = model.run().events.list().rows[0].clone();
     update(&mut model, EventListAction::Choose(row.event));
     assert_eq!(model.run().timeline.frame().event.as_ref().map(|event| event.id), Some(row.event));
     assert_eq!(model.run().timeline.caption().event(), Some(row.event));
     assert_eq!(current_row(&model).event, row.event);
     filter(&mut model, Filter::default());
     assert!(
-        model.run().event_list.rows.iter().any(|row| row.place == RowPosition::Ahead),
+        model.run().events.list().rows.iter().any(|row| row.place == RowPosition::Ahead),
         "what lies ahead is known still"
     );
 }
@@ -84,16 +85,16 @@ fn choosing_an_event_seeks_to_it_and_describes_it() {
 fn the_list_is_bounded_and_can_be_paged() {
     let mut model = with_event_list();
     update(&mut model, Command::Scripted("run 3s".into()));
-    let (found, before) = model.run().event_list.count;
+    let (found, before) = model.run().events.list().count;
     assert!(
-        found > 200 && model.run().event_list.rows.len() == 80 && before > 100,
+        found > 200 && model.run().events.list().rows.len() == 80 && before > 100,
         "{:?}",
-        model.run().event_list.count
+        model.run().events.list().count
     );
     update(&mut model, EventListAction::Earlier);
-    assert!(model.run().event_list.count.1 < before);
+    assert!(model.run().events.list().count.1 < before);
     update(&mut model, EventListAction::Later);
-    assert_eq!(model.run().event_list.count.1, before);
+    assert_eq!(model.run().events.list().count.1, before);
 }
 
 #[test]
@@ -113,10 +114,10 @@ fn old_events_are_found_over_several_frames() {
     );
     let crashes = Filter { text: "S5 crashes".into(), ..Filter::default() };
     filter(&mut model, crashes.clone());
-    assert!(model.run().event_list.farther == ScanStatus::Looks && texts(&model).is_empty());
+    assert!(model.run().events.list().farther == ScanStatus::Looks && texts(&model).is_empty());
     rest(&mut model);
-    assert_eq!((texts(&model).len(), model.run().event_list.within), (1, (None, None)));
-    let event = model.run().event_list.rows[0].event;
+    assert_eq!((texts(&model).len(), model.run().events.list().within), (1, (None, None)));
+    let event = model.run().events.list().rows[0].event;
     update(&mut model, EventListAction::Choose(event));
     assert_eq!(current_row(&model).event, event);
     // Events after the playhead are found, until a change to the past removes them.
@@ -159,7 +160,7 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     filter(&mut again, Filter { kind: Some(Kind::Notes), ..Filter::default() });
     assert_eq!(texts(&again), ["watch \"this\""]);
 
-    let event = again.run().event_list.rows[0].event;
+    let event = again.run().events.list().rows[0].event;
     update(&mut again, EventListAction::Forget(event));
     assert!(texts(&again).is_empty());
     assert!(!saved_run::write(again.run()).contains("note "), "{}", saved_run::write(again.run()));

@@ -158,7 +158,7 @@ proptest! {
         let run = format!("run {wait}ms");
         enter_all(&mut model, &[&set_latency, &set, &run, "TTL lock", "run 900ms", "GET lock", "run 200ms"]);
         update(&mut model, CompareAction::With(format!("set latency={}..26ms", latencies[1])));
-        for mut player in model.run().run_comparison.as_ref().unwrap().players.clone() {
+        for mut player in model.run().compare.shown().unwrap().players.clone() {
             player.seek(model.run().timeline.latest());
             let clients = player.checked().cluster.clients.values();
             let mut calls = Vec::from_iter(clients.flat_map(|client| client.closed.iter()));

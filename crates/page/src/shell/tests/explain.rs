@@ -13,7 +13,7 @@ fn ask(model: &mut Model, msg: ExplainAction) {
 }
 
 fn sentence(model: &Model) -> &str {
-    &model.run().explanation.as_ref().expect("it is answered").why.sentence
+    &model.run().explanation.as_ref().expect("it is answered").why().sentence
 }
 
 #[test]
@@ -21,7 +21,7 @@ fn why_explains_the_selection_and_toggles_off() {
     let (mut model, leader) = with_a_leader();
     ask(&mut model, ExplainAction::Selected);
     assert_eq!(sentence(&model), format!("{leader} leads term 1."));
-    assert_eq!(model.run().explanation.as_ref().unwrap().why.rule, Some(Rule::MajorityElects));
+    assert_eq!(model.run().explanation.as_ref().unwrap().why().rule, Some(Rule::MajorityElects));
     ask(&mut model, ExplainAction::Selected);
     assert!(model.run().explanation.is_none() && model.run().selection.is_some());
 }
@@ -71,12 +71,12 @@ fn seeking_to_a_cause_keeps_the_answer() {
     let (mut model, _) = with_a_leader();
     ask(&mut model, ExplainAction::Selected);
     let asked = model.run().explanation.clone();
-    let first = asked.as_ref().unwrap().why.steps[0].clone();
+    let first = asked.as_ref().unwrap().why().steps[0].clone();
     ask(&mut model, ExplainAction::Go(first.event));
     assert_eq!(model.run().timeline.frame().event.as_ref().map(|event| event.id), Some(first.event));
     assert_eq!(model.run().timeline.now(), first.at);
     assert_eq!(model.run().explanation, asked);
-    let last = asked.unwrap().why.event.unwrap();
+    let last = asked.unwrap().why().event.unwrap();
     ask(&mut model, ExplainAction::Go(last));
     assert_eq!(model.run().timeline.frame().event.as_ref().map(|event| event.id), Some(last));
     assert!(has_leader(&model));
@@ -106,7 +106,7 @@ fn everything_that_can_be_selected_can_be_asked_about() {
     }
     for subject in [Subject::Term(other), Subject::Vote(other), Subject::Commit(other), Subject::Log(other)] {
         ask(&mut model, ExplainAction::Of(subject));
-        assert!(model.run().explanation.as_ref().unwrap().why.event.is_some(), "{subject:?}");
+        assert!(model.run().explanation.as_ref().unwrap().why().event.is_some(), "{subject:?}");
     }
 }
 
@@ -121,7 +121,7 @@ fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
     let text = saved_run::write(model.run());
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     ask(&mut model, ExplainAction::Selected);
-    let elected = model.run().explanation.as_ref().unwrap().why.event.unwrap();
+    let elected = model.run().explanation.as_ref().unwrap().why().event.unwrap();
     model.effects.clear();
     ask(&mut model, ExplainAction::WhatIfNot(Rule::MajorityElects));
 

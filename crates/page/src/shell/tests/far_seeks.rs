@@ -6,7 +6,8 @@ use super::{new_model, statements};
 use crate::diagram::Level;
 use crate::features::branches::state::BranchAction;
 use crate::features::compare::state::CompareAction;
-use crate::model::action::{Action, Command, HistoryAction, TimeAction};
+use crate::features::history::scrubbing::HistoryAction;
+use crate::model::action::{Action, Command, TimeAction};
 use crate::model::msg::Msg;
 use crate::raft::Time;
 use crate::shell::model::Model;
@@ -91,9 +92,9 @@ fn a_long_comparison_shows_its_progress_and_can_be_stopped() {
     arrive(&mut model);
     let compare = CompareAction::With("set prevote=on".into());
     update(&mut model, compare.clone());
-    let percent = model.run().comparison_progress().unwrap();
+    let percent = model.run().compare.progress(&model.run().timeline).unwrap();
     update(&mut model, Msg::Frame(16_000.0));
-    assert!(percent > 0 && model.run().comparison_progress() > Some(percent));
+    assert!(percent > 0 && model.run().compare.progress(&model.run().timeline) > Some(percent));
     update(&mut model, Action::Escape);
     assert!(model.run().timeline.job().is_none() && model.place.screen.dialog.is_none());
 
@@ -110,12 +111,12 @@ fn the_history_of_a_long_run_can_show_all_of_it() {
     arrive(&mut model);
     update(&mut model, Action::History(HistoryAction::Whole));
     let run = model.run();
-    assert!(run.viewport.level == Level::Terms && run.viewport.shows_whole_run(run.timeline.player()));
+    assert!(run.viewport.level() == Level::Terms && run.viewport.shows_whole_run(run.timeline.player()));
     let figure = run.viewport.figure().unwrap();
     let [start, middle, end] =
         [0, 1, 2].map(|nth| figure.position(run.timeline.player().timeline().last(), Time(nth * FAR.0)));
     assert!(
-        (end - middle).abs_diff(middle - start) <= 1 && end > run.viewport.room.length / 2,
+        (end - middle).abs_diff(middle - start) <= 1 && end > run.viewport.scene().unwrap().room.length / 2,
         "time is to scale"
     );
 }

@@ -85,5 +85,5 @@ fn a_comparison_crosses_a_long_wait_too() {
     update(&mut model, NEXT);
     assert!(model.page().needs_frames());
     wait(&mut model);
-    assert_eq!(model.run().run_comparison.as_ref().unwrap().at, CRASH_TIME);
+    assert_eq!(model.run().compare.shown().unwrap().at, CRASH_TIME);
 }

@@ -8,10 +8,11 @@ use crate::base::selection::Selection;
 use crate::diagram::{Entry, Level, Target};
 use crate::features::history;
 use crate::features::history::highlights::collect;
+use crate::features::history::scrubbing::HistoryAction;
 use crate::features::search::action::PaletteAction;
 use crate::features::share::state::ShareAction;
 use crate::features::why::state::ExplainAction;
-use crate::model::action::{Action, Command, HistoryAction, PageAction, SeekAction, TimeAction, ToolAction};
+use crate::model::action::{Action, Command, PageAction, SeekAction, TimeAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::model::panes::{Pane, Panes};
@@ -39,7 +40,7 @@ fn writes(count: usize) -> Vec<&'static str> {
 
 fn in_sight(model: &Model) -> Vec<Entry> {
     let (from, to) = model.run().viewport.visible();
-    model.run().viewport.scene.as_ref().unwrap().figure.entries(from, to)
+    model.run().viewport.scene().unwrap().figure.entries(from, to)
 }
 
 /// Finds a visible message whose description contains `words`. Returns the message, and a point on its arrow to press.
@@ -172,7 +173,7 @@ fn the_whole_run_is_shown_at_the_nearest_level_that_fits() {
         let mut model = showing(&writes(count));
         update(&mut model, HistoryAction::Whole);
         assert!(model.run().viewport.shows_whole_run(model.run().timeline.player()), "{count} writes");
-        model.run().viewport.level
+        model.run().viewport.level()
     };
     assert_eq!([1, 4, 30].map(choose_level), [Level::Steps, Level::Outline, Level::Terms]);
 }

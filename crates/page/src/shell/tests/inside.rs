@@ -1,7 +1,6 @@
 //! Stepping, following and guessing in the close-up.
 
 use super::*;
-use crate::features::inside;
 use crate::features::inside::state::InsideAction;
 use crate::model::action::{Action, Command, RingAction, SeekAction, TimeAction, ToolAction};
 use crate::model::layout::Tool;
@@ -20,13 +19,13 @@ fn open_after(lines: &[&str]) -> Model {
         update(&mut model, Command::Scripted((*line).into()));
     }
     update(&mut model, ToolAction::Open(Tool::Inside));
-    assert!(model.run().inside.shown.is_none(), "it begins with all servers");
+    assert!(model.run().inside.shown().is_none(), "it begins with all servers");
     send(&mut model, InsideAction::Show(Some(ServerId(3))));
     model
 }
 
 fn shown(model: &Model) -> std::rc::Rc<CloseUp> {
-    model.run().inside.shown.clone().unwrap()
+    model.run().inside.shown().cloned().unwrap()
 }
 
 fn deciding(model: &Model) -> (u16, Check) {
@@ -56,7 +55,7 @@ fn it_shows_all_servers_again_when_none_is_selected() {
         send(&mut model, InsideAction::Step(Direction::Onward));
         assert_eq!(shown(&model).server.0, 3);
         update(&mut model, deselect);
-        assert!(model.run().inside.shown.is_none() && model.place.screen.tool() == Some(Tool::Inside));
+        assert!(model.run().inside.shown().is_none() && model.place.screen.tool() == Some(Tool::Inside));
     }
 }
 
@@ -83,11 +82,11 @@ fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
     };
     for count in 0..=4 {
         update(&mut model, Action::GoToStop(Direction::Onward));
-        assert_eq!((model.run().inside.uncovered, vote(&model)), (Some(count), None));
+        assert_eq!((model.run().inside.uncovered(), vote(&model)), (Some(count), None));
         assert!(model.run().timeline.player().timeline().last() < shown(&model).event.as_ref().unwrap().id);
     }
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert_eq!((model.run().inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
+    assert_eq!((model.run().inside.uncovered(), vote(&model)), (None, Some(ServerId(3))));
 }
 
 #[test]
@@ -112,7 +111,7 @@ fn heartbeats_leave_the_close_up_as_it_is() {
             update(&mut model, SeekAction::Step(Direction::Onward));
             assert!(std::rc::Rc::ptr_eq(&before, &shown(&model)), "{settings}");
         }
-        assert!(model.run().inside.is_quiet_since);
+        assert!(model.run().inside.is_quiet_since());
     }
 }
 
@@ -130,7 +129,7 @@ fn a_selected_heartbeat_is_shown_when_it_arrives() {
     let flight =
         model.run().timeline.frame().cluster.network.in_flight.values().next().unwrap().packet.clone();
     model.run_mut().selection = Some(Selection::Message(flight.id));
-    model.with_run(|run, role, cx| inside::sync(run, role, cx, None));
+    model.with_run(|run, role, cx| run.inside.sync(&run.timeline, run.selection, role, cx.screen, None));
     assert!(shown(&model).event.is_none());
     update(&mut model, Command::Scripted("settle".into()));
     assert!(matches!(&shown(&model).cause, Cause::Message(packet) if packet.id == flight.id));
@@ -150,7 +149,7 @@ fn guess_first_stops_a_playing_run_before_each_decision() {
     let play = |model: &mut Model| (0..200).for_each(|_| _ = update(model, Msg::Frame(100_000.0)));
     play(&mut model);
     assert_eq!(
-        (model.run().timeline.playback().playing, model.run().inside.uncovered, entries(&model)),
+        (model.run().timeline.playback().playing, model.run().inside.uncovered(), entries(&model)),
         (false, Some(0), 1)
     );
     assert!(crate::features::slide::shows_close_up(&model.run_page()));
@@ -159,7 +158,7 @@ fn guess_first_stops_a_playing_run_before_each_decision() {
     update(&mut model, TimeAction::PlayOrPause);
     play(&mut model);
     assert_eq!(
-        (model.run().timeline.playback().playing, model.run().inside.uncovered, entries(&model)),
+        (model.run().timeline.playback().playing, model.run().inside.uncovered(), entries(&model)),
         (false, Some(0), 2)
     );
 }

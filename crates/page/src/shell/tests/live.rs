@@ -188,7 +188,7 @@ fn an_election_is_replayed_slowly_and_explained() {
     page.advance(1);
     page.assert_shows(DisplayMode::Live);
     page.send(LiveAction::ExplainHighlight);
-    assert!(page.model.run().explanation.as_ref().unwrap().why.steps.len() > 2);
+    assert!(page.model.run().explanation.as_ref().unwrap().why().steps.len() > 2);
     let usual = story::Suggestion { step: story::Step::Learn, text: String::new() };
     assert!(adapt_suggestion(&page.model.run_page(), usual.clone()).text.contains("Back to live"));
     page.send(LiveAction::Return);
@@ -231,7 +231,7 @@ fn a_write_is_replayed_slowly_and_explained() {
     page.advance(10);
     assert_eq!((page.model.run().timeline.playback().playing, has_x(&page)), (false, true));
     page.send(LiveAction::ExplainHighlight);
-    assert!(page.model.run().explanation.as_ref().unwrap().why.steps.len() > 2);
+    assert!(page.model.run().explanation.as_ref().unwrap().why().steps.len() > 2);
 
     page.send(LiveAction::Return);
     page.advance(1);
@@ -473,7 +473,7 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
     let total = frame.figures.total();
     assert_eq!((total.commands, total.time[Availability::NoLeader as usize]), (0, Micros(0)));
     assert_eq!(story::offer(&frame.cluster, Button::Write).title, "Write x = 8");
-    assert_eq!(comparison.tried.len(), 4);
+    assert_eq!(comparison.results().len(), 4);
     for form in [Form::JsonLines, Form::ShiViz, Form::Tla] {
         assert!(export::export(player.recording(), *now, form).unwrap().lines().count() > 50);
     }

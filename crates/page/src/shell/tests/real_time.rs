@@ -48,7 +48,7 @@ fn texts_change_ten_times_a_second_and_less_often_on_a_slow_device() {
 #[test]
 fn the_history_is_drawn_with_the_texts_and_scrolls_between_them_unless_the_device_is_slow() {
     let mut model = under_load();
-    let scene = |model: &Model| model.run().viewport.scene.as_ref().map(|scene| scene.event());
+    let scene = |model: &Model| model.run().viewport.scene().map(|scene| scene.event());
     let playhead = |model: &Model| model.run().viewport.offsets().playhead;
     let counts = [play(&mut model, 60, scene), play(&mut model, 60, playhead)];
     assert!((8..=12).contains(&counts[0]) && counts[1] > 40, "{counts:?} drawings and moves");

@@ -92,7 +92,7 @@ fn one_press_compares_the_two_rolling_restarts() {
     while model.run().timeline.job().is_some() {
         watch(&mut model, 1);
     }
-    let both = model.run().run_comparison.as_ref().unwrap();
+    let both = model.run().compare.shown().unwrap();
     assert_eq!(both.names, ["Rolling restart without handover", "Rolling restart with handover"]);
     let [plain, handover] = both.comparison.counts.each_ref().map(|counts| {
         assert_eq!(counts.crashes, 5);

@@ -214,21 +214,21 @@ fn compared_runs_play_on_one_clock_and_stop_for_either() {
     let mut visited = Vec::new();
     let mut told = Vec::new();
     for _ in 0..10 {
-        visited.push(model.run().run_comparison.as_ref().unwrap().at);
+        visited.push(model.run().compare.shown().unwrap().at);
         update(&mut model, NEXT);
         for _ in 0..MAX_FRAMES_TO_A_STOP {
             update(&mut model, Msg::Frame(FRAME_MICROS));
-            let both = model.run().run_comparison.as_ref().unwrap();
+            let both = model.run().compare.shown().unwrap();
             assert_eq!(both.players.each_ref().map(|player| player.now()), [both.at; 2]);
         }
-        told.push(model.run().run_comparison.as_ref().unwrap().told.clone());
+        told.push(model.run().compare.shown().unwrap().told.clone());
     }
     for (side, words) in [(0, "RequestVote"), (1, "PreVote"), (0, "leads term 1")] {
         assert!(told.iter().any(|both| both[side].contains(words)), "{words}: {told:#?}");
     }
     while let Some(at) = visited.pop() {
         update(&mut model, BACK);
-        assert_eq!(model.run().run_comparison.as_ref().unwrap().at, at);
+        assert_eq!(model.run().compare.shown().unwrap().at, at);
     }
     assert_eq!(model.run().timeline.now(), Time(0), "the open run stays where it was");
 }
@@ -241,7 +241,7 @@ fn a_comparison_stops_at_the_captions_if_there_are_any() {
     for (press, at, caption) in [(NEXT, 1_000_000, "one"), (NEXT, 2_000_000, "two"), (BACK, 1_000_000, "one")]
     {
         update(&mut model, press);
-        let both = model.run().run_comparison.as_ref().unwrap();
+        let both = model.run().compare.shown().unwrap();
         assert_eq!((both.at.0, &*both.told[0]), (at, caption));
         assert_ne!(both.told[1], caption, "it may not hold for the other run");
     }

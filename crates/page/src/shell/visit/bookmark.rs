@@ -10,6 +10,7 @@ use crate::features::branches::state::BranchAction;
 use crate::features::compare;
 use crate::features::figure_2;
 use crate::features::history;
+use crate::features::inside::state::Inside;
 use crate::features::lessons::course::review;
 use crate::features::log_editor;
 use crate::features::result_codes;
@@ -32,7 +33,6 @@ use crate::model::run::Run;
 use crate::model::visit::PlaceInfo;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
-use crate::shell::live::watching;
 use crate::shell::model::Model;
 use crate::shell::visit::{address, named_run};
 use crate::shell::{self, saving, sharing};
@@ -175,12 +175,12 @@ fn write_view(page: &RunPage) -> ViewBookmark {
     };
     ViewBookmark {
         tool: page.screen.tool().map(|tool| tool.id().into()),
-        inside: page.run.inside.server,
+        inside: page.run.inside.server(),
         edited_logs: page.run.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
-        guesses_first: page.run.inside.guesses_first,
+        guesses_first: page.run.inside.guesses_first(),
         has_history: page.screen.open.has(Pane::History),
         has_chart: page.screen.open.has(Pane::Chart),
-        range: page.run.chart.range.map(|range| (range.from, range.to)),
+        range: page.run.chart.range().map(|range| (range.from, range.to)),
         prefers_logs: page.screen.prefers_logs,
         speed: page.run.timeline.playback().stop,
         is_playing: page.run.timeline.playback().plays_without_panels() && stop.is_none(),
@@ -344,7 +344,9 @@ fn return_to_real_past(model: &mut Model) {
         {
             run.timeline.go_to_event(moment_of(position));
             model.with_run(|run, role, cx| restore_view(run, role, cx, view));
-            watching::sync(model);
+            if let Some(live) = &mut model.services.live {
+                live.sync(model.place.activity.run_mut().map(Run::as_mut));
+            }
         }
         _ => model.with_run(|run, _, cx| restore_tools(run, cx, view)),
     }
@@ -386,10 +388,9 @@ fn restore_tools(run: &mut Run, cx: &mut Context, view: &ViewBookmark) {
         Some(tool) => cx.screen.open_tool(tool),
         None => cx.screen.close_tool(),
     }
-    run.inside.server = view.inside;
-    run.inside.guesses_first = view.guesses_first;
+    run.inside = Inside::restore(view.inside, view.guesses_first);
     cx.screen.open.set(Pane::History, view.has_history);
     cx.screen.open.set(Pane::Chart, view.has_chart);
-    run.chart.range = view.range.map(|(from, to)| TimeRange { from, to });
+    run.chart.choose_range(view.range.map(|(from, to)| TimeRange { from, to }));
     cx.screen.prefers_logs = view.prefers_logs;
 }

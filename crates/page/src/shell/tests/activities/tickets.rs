@@ -49,7 +49,7 @@ fn a_replaced_connection_reports_nothing() {
     assert_ne!(take_ticket(&mut tab), first);
     tab.send(Msg::Reply(first, Reply::Live(LiveReport::Disconnected { is_busy: false })));
     assert!(tab.requests.is_empty());
-    assert!(matches!(tab.model.services.live.unwrap().connection, Connection::Waiting(_)));
+    assert!(matches!(tab.model.services.live.unwrap().connection(), Connection::Waiting(_)));
 }
 
 #[test]

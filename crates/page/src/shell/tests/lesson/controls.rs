@@ -138,7 +138,7 @@ fn the_close_up_waits_for_the_learner_after_an_answer() {
     );
     update(&mut model, ToolAction::Open(Tool::Inside));
     assert_eq!(
-        (model.place.screen.tool(), model.run().inside.server),
+        (model.place.screen.tool(), model.run().inside.server()),
         (Some(Tool::Inside), Some(ServerId(3)))
     );
     learn(&mut model, LessonAction::Step(1));

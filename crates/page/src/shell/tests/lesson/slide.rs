@@ -80,7 +80,7 @@ fn present_close_up() -> Model {
     learn(&mut model, LessonAction::Skip);
     update(&mut model, Action::GoToStop(Direction::Onward));
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert_eq!(model.run().inside.shown.as_ref().map(|it| it.server.0), Some(1));
+    assert_eq!(model.run().inside.shown().map(|it| it.server.0), Some(1));
     model
 }
 
@@ -92,7 +92,7 @@ fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
     update(&mut model, Action::GoToStop(Direction::Back));
     update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!(
-        (model.open_lesson().at.step, model.run().inside.uncovered),
+        (model.open_lesson().at.step, model.run().inside.uncovered()),
         (step, Some(0)),
         "the class guesses first"
     );
@@ -106,7 +106,7 @@ fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
 #[test]
 fn a_slide_has_its_own_close_up_again_after_a_what_if() {
     let describe = |model: &Model| {
-        let shown = model.run().inside.shown.as_ref().unwrap();
+        let shown = model.run().inside.shown().unwrap();
         (shown.server.0, shown.event.as_ref().map(|event| event.id))
     };
     let mut model = present_close_up();

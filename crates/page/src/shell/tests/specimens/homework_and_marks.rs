@@ -76,7 +76,7 @@ fn the_marks_reopen_with_their_ticked_columns() {
 fn the_chart_reopens_with_its_range() {
     let model = reload("range");
     assert!(model.place.screen.open.has(Pane::Chart));
-    assert_eq!(model.run().chart.range.map(|it| (it.from, it.to)), Some((Time(630_000), Time(1_490_000))));
+    assert_eq!(model.run().chart.range().map(|it| (it.from, it.to)), Some((Time(630_000), Time(1_490_000))));
 }
 
 #[test]

@@ -106,7 +106,8 @@ fn run_why(run: &mut Run, role: &mut Role, cx: &mut Context, name: &str) -> Comm
     }
     let subject = name.split_whitespace().find_map(|word| parse_selection(run, word)).and_then(why::subject);
     subject.into_iter().for_each(|subject| why::update(run, role, cx, ExplainAction::Of(subject)));
-    let is_answered = subject.is_some() && run.explanation.as_ref().map(|asked| asked.why.subject) == subject;
+    let is_answered =
+        subject.is_some() && run.explanation.as_ref().map(|asked| asked.why().subject) == subject;
     if is_answered {
         CommandReply::Done
     } else {

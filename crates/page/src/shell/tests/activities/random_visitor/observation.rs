@@ -265,7 +265,7 @@ impl Run {
             let recording = drop_read_ahead(&branch.run, branch.latest);
             other_branches.insert(branch.id, Branch::new(model, &recording, &branch.queue, &branch.console));
         }
-        let outbox = model.services.live.as_ref().map(|live| live.outbox.clone()).unwrap_or_default();
+        let outbox = model.services.live.as_ref().map(|live| live.outbox().clone()).unwrap_or_default();
         Run {
             branch: Branch::new(
                 model,
