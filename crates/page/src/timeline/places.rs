@@ -7,6 +7,7 @@ use crate::recording::timeline::{Category, Kind};
 use crate::sim::event::EventId;
 use crate::words::language::{Phrase, phrase};
 
+use crate::timeline::seek::seek_event;
 use crate::timeline::target::SeekTarget;
 
 pub(crate) fn name_category(category: Category) -> Phrase {
@@ -97,7 +98,7 @@ pub(crate) fn seek_to(player: &mut Player, target: SeekTarget, latest: Time) -> 
             find_turning_point(player, |kind| matches!(kind, Kind::Commit(_, index) if index >= wanted))
         }
     };
-    player.seek_event(event.ok_or_else(|| not_found_message(target))?);
+    seek_event(player, event.ok_or_else(|| not_found_message(target))?);
     Ok(())
 }
 

@@ -139,7 +139,7 @@ impl Timeline {
 
     /// Like [`Timeline::move_to`], to just after an event.
     pub(crate) fn move_to_event(&mut self, event: EventId) {
-        self.player.seek_event(event);
+        seek_event(&mut self.player, event);
         self.sync();
     }
 
@@ -284,7 +284,7 @@ impl Timeline {
     /// Goes to just after an event, and describes it.
     pub(crate) fn go_to_event_id(&mut self, event: EventId) {
         self.prepare_seek();
-        self.player.seek_event(event);
+        seek_event(&mut self.player, event);
         self.sync();
         self.show_current_caption();
     }
@@ -367,13 +367,7 @@ impl Timeline {
             }
         };
         match found {
-            Some(event) => {
-                // If time has passed since the latest event, seeking straight to that event wouldn't turn the clock back.
-                if event == last && direction == Direction::Back {
-                    player.seek_event(EventId(event.0.saturating_sub(1)));
-                }
-                player.seek_event(event);
-            }
+            Some(event) => seek_event(player, event),
             None => {
                 player.go_to(here);
                 return Err(no_turning_point_message(direction, wanted));
@@ -381,6 +375,15 @@ impl Timeline {
         }
         Ok(())
     }
+}
+
+/// Seeks to an event and to its time. [`Player::seek_event`] alone wouldn't turn the clock back to its latest event.
+pub(super) fn seek_event(player: &mut Player, event: EventId) {
+    let passed = player.events().last().filter(|latest| latest.id == event && latest.at < player.now());
+    if let Some(at) = passed.map(|latest| latest.at) {
+        player.seek(at);
+    }
+    player.seek_event(event);
 }
 
 /// Seeks to the last event before the first violation.

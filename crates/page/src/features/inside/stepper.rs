@@ -169,7 +169,13 @@ impl Stepper<'_> {
         let Some(coming) = coming.filter(|it| it.count_answers() > 0) else {
             return self.visit(server, event);
         };
-        self.timeline.go_to_event_id(EventId(event.0 - 1));
+        let previous = EventId(event.0 - 1);
+        if last_event_id(self.timeline.player()) == previous {
+            // A step forward must not turn the clock back.
+            self.timeline.go_to_event(self.timeline.moment());
+        } else {
+            self.timeline.go_to_event_id(previous);
+        }
         // A timer must be seen to have run out. A message is easier to see on its way.
         if let (Some(Event { at, .. }), Cause::Input(_)) = (&coming.event, &coming.cause)
             && *at > self.timeline.now()

@@ -250,3 +250,20 @@ fn a_pressed_event_stays_in_the_middle_when_its_explanation_narrows_the_picture(
         );
     }
 }
+
+#[test]
+fn pressing_the_latest_event_turns_the_clock_back_to_it() {
+    let mut model = showing(&["set timers=off", "run 100ms", "kill S3", "run 2s"]);
+    let timeline = &model.run().timeline;
+    let crash = timeline.player().events().last().unwrap().clone();
+    assert!(crash.at < timeline.now());
+    let (from, to) = model.run().viewport.visible();
+    let mut points = (0..to - from)
+        .step_by(4)
+        .flat_map(|x| (0..520).step_by(4).map(move |y| (f64::from(x), f64::from(y))));
+    let point = points.find(|(x, y)| {
+        model.run().viewport.target_at(*x, *y, timeline.now()) == Some(Target::Event(crash.id))
+    });
+    press(&mut model, point.expect("the crash is in sight"));
+    assert_eq!(model.run().timeline.now(), crash.at);
+}

@@ -22,7 +22,7 @@ pub use time::check_sentences;
 type Check = fn(&Change) -> Result<(), Violation>;
 
 /// The checks, each with the number of its invariant. docs/extending.md lists the invariants.
-pub const CHECKS: [(u8, Check); 26] = [
+pub const CHECKS: [(u8, Check); 27] = [
     (2, commands::check_offer),
     (3, commands::check_refusal),
     (3, lessons::check_skipped_solution),
@@ -36,6 +36,7 @@ pub const CHECKS: [(u8, Check); 26] = [
     (6, places::check_locks),
     (6, places::check_fixed_run),
     (7, time::check_replay),
+    (7, time::check_way_to_event),
     (8, branches::check_fork),
     (9, branches::check_undo),
     (10, time::check_pause),

@@ -9,6 +9,7 @@ use super::observation::Observation;
 use super::replies::{Replies, Reply};
 use super::step::{Aim, Intent, Step, Verb};
 use crate::features::commands::console::edit::Edit;
+use crate::features::events::state::EventListAction;
 use crate::features::search::action::PaletteAction;
 use crate::features::search::state::Item;
 use crate::features::search::state::Palette;
@@ -17,6 +18,7 @@ use crate::model::action::{Action, Command};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::model::screen::Dialog;
+use crate::sim::event::EventId;
 
 /// The real microseconds between two frames.
 const FRAME_MICROS: f64 = 100_000.0;
@@ -139,6 +141,11 @@ impl Session {
         self.send_requests_of_views();
         self.replies.take_requests(&mut self.tab);
         Some(intent)
+    }
+
+    /// Presses an event in the list of events.
+    pub fn choose_event(&mut self, event: EventId) {
+        self.tab.send(EventListAction::Choose(event));
     }
 
     /// Sends what the views of the hand-in and of the marks send by themselves.

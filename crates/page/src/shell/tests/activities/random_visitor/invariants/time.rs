@@ -7,6 +7,7 @@ use super::{Change, Violation, require};
 use crate::recording::Frame;
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, Session, parse_line};
+use crate::sim::event::EventId;
 use crate::story::audit;
 
 /// A longer run would take too long to replay after every step.
@@ -85,6 +86,26 @@ pub fn check_line_against_script(change: &Change) -> Result<(), Violation> {
     script.run_line(&line, &mut |_, _| {});
     require(script.now() == change.after.now, "a typed line ends at another time than in a script", || {
         format!("the script ends at {:?}\n{}", script.now(), change.show_both())
+    })
+}
+
+/// Going to an event ends at the same time, wherever the playhead comes from.
+pub fn check_way_to_event(change: &Change) -> Result<(), Violation> {
+    let after = change.after;
+    let has_moved =
+        change.before.now != after.now && after.activity == Activity::FreePlay && after.job.is_none();
+    let latest = after.run.as_ref().and_then(|run| run.frame.event.as_ref()).map(|event| event.id);
+    let Some(latest) = latest.filter(|id| has_moved && (2..MAX_REPLAYED_EVENTS).contains(&id.0)) else {
+        return Ok(());
+    };
+    let mut session = change.session_after.clone();
+    session.choose_event(latest);
+    let directly = session.observe().now;
+    session.choose_event(EventId(latest.0 - 1));
+    session.choose_event(latest);
+    let from_earlier = session.observe().now;
+    require(directly == from_earlier, "the time of a chosen event depends on the playhead", || {
+        format!("directly: {directly:?}\nfrom an earlier event: {from_earlier:?}")
     })
 }
 
