@@ -178,12 +178,11 @@ pub(crate) fn go_to_console(role: &Role, cx: &mut Context) {
 
 /// Resumes playback after a command, and uncovers the ring, so that the user can watch the result. If the user chose to
 /// pause, playback stays paused.
-pub(crate) fn watch_command(run: &mut Run, screen: &mut Screen) {
+pub(crate) fn watch_command(run: &mut Run, role: &Role, cx: &mut Context) {
     commands::keep_watching(run);
-    // A lesson controls playback itself, and counts every statement as an action.
-    if !run.timeline.is_in_lesson() {
+    if role.behaviour(cx.surface).resumes_after_command() {
         run.timeline.playback_mut().resume();
-        screen.close_if_open(Tool::Why);
-        close_menu(screen, &mut run.selection);
+        cx.screen.close_if_open(Tool::Why);
+        close_menu(cx.screen, &mut run.selection);
     }
 }

@@ -78,7 +78,7 @@ pub fn way_on(page: &RunPage) -> Option<(&'static str, Action)> {
     let cluster = &page.run.timeline.frame().cluster;
     let has_lines_left = page.run.script.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = notes::are_told(page) || has_lines_left;
-    if is_led || page.surface.is_embedded || page.services.live.is_some() {
+    if is_led || !page.surface.offers_detours() || page.services.live.is_some() {
         None
     } else if page.run.timeline.now() < page.run.timeline.latest() && page.lesson().is_none() {
         Some((phrase!("stage.back_to_now").text(), Action::Seek(SeekAction::Latest)))

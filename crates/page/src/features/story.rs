@@ -128,7 +128,7 @@ pub fn resume(run: &mut Run, role: &mut Role, cx: &mut Context) {
 
 fn go_to_caption(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction) {
     // An article has sized its embed for what the embed showed at first.
-    if !cx.surface.is_embedded {
+    if !cx.surface.keeps_layout() {
         notes::tell(role);
     }
     notes::update_ending(run, role, cx);
@@ -147,14 +147,14 @@ fn go_to_caption(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Di
 /// Goes to the latest moment. Outside the presenter view, the author of a demo goes on recording there.
 pub fn go_to_end(run: &mut Run, role: &Role, cx: &mut Context) {
     run.timeline.go_to_latest();
-    run.guide.extends_demo |= role.is_own() && !cx.surface.is_presenting;
+    run.guide.extends_demo |= role.behaviour(cx.surface).extends_prepared_run();
 }
 
 /// Jumps to the caption of this number, counted from 1, or to the beginning for 0.
 pub(crate) fn go_to_stop(run: &mut Run, role: &mut Role, cx: &mut Context, number: usize) {
     cx.screen.dialog = None;
     run.guide.extends_demo = false;
-    if !cx.surface.is_embedded {
+    if !cx.surface.keeps_layout() {
         notes::tell(role);
     }
     notes::go_to_number(run, number);
@@ -278,11 +278,9 @@ fn sync_captions(run: &mut Run, role: &Role, cx: &mut Context) {
     notes::update_ending(run, role, cx);
     if std::mem::take(&mut run.timeline.playback_mut().has_reached_note) {
         Navigator::new(run, role, cx).on_caption();
-        let is_last = role.scenario().is_none() && notes::find(run, Direction::Onward).is_none();
-        if cx.surface.is_presenting || is_last {
-            run.timeline.playback_mut().pause(Pause::Chosen);
-        } else if role.scenario().is_some() && !cx.surface.is_embedded {
-            run.timeline.playback_mut().pause(Pause::Waiting);
+        let is_last = notes::find(run, Direction::Onward).is_none();
+        if let Some(pause) = role.behaviour(cx.surface).pause_at_caption(is_last) {
+            run.timeline.playback_mut().pause(pause);
         }
     }
 }

@@ -173,7 +173,7 @@ fn update_queue(run: &mut Run, role: &mut Role, cx: &mut Context, action: QueueA
         QueueAction::Cancel(id) => commands::cancel(run, role, cx, id),
         QueueAction::SendNow(id) => {
             commands::send_now(run, role, cx, id);
-            screen::watch_command(run, cx.screen);
+            screen::watch_command(run, role, cx);
         }
         QueueAction::Target(leader) => run.stage.target = Some(leader),
     }

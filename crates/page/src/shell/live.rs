@@ -19,7 +19,7 @@ use crate::words::language::phrase;
 /// Connects to the cluster that serves the page, and shows it.
 #[inline(never)]
 pub fn open(model: &mut Model) {
-    if model.surface.is_embedded {
+    if !model.surface.offers_detours() {
         return warn(&mut model.place, phrase!("live.embedded_page").text().into());
     }
     drafts::close(model);

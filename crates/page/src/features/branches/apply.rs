@@ -117,7 +117,7 @@ pub(crate) fn begins_branch(page: &RunPage) -> bool {
     // A story stays as it was prepared, even at its end, unless the visitor is recording it.
     let leaves_story = || {
         are_told(page) && !page.run.guide.extends_demo
-            || page.surface.is_presenting && is_item_without_captions(page)
+            || !page.behaviour().extends_prepared_run() && is_item_without_captions(page)
     };
     page.run.step_scope != StepScope::Releasing
         && (page.run.script.is_none()

@@ -67,7 +67,7 @@ fn list_answered<'a>(page: &'a RunPage) -> impl Iterator<Item = Listed<'a>> {
 /// Returns the answers under the field, newest first, each with whether it is news. That is an older command whose answer
 /// has changed since the newest command; it takes the second place.
 pub fn under_field(page: &RunPage) -> Vec<(Answer, bool)> {
-    if page.surface.is_presenting {
+    if page.surface.asks_class() {
         return list_for_class(page).into_iter().map(|answer| (answer, false)).collect();
     }
     let mut answers = latest(page).into_iter().map(|answer| (answer, false));

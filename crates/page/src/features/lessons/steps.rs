@@ -66,10 +66,10 @@ pub(crate) fn carry_out(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Co
 
 /// Handles a message for the open lesson or challenge.
 pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn: LessonAction) {
-    let has_clicker = cx.surface.is_presenting || lesson.is_in_lecture;
+    let has_clicker = cx.surface.has_clicker() || lesson.is_in_lecture;
     let is_missing_item = lesson.is_in_lecture && pending_file(lesson).is_some();
     let find_explanation =
-        |direction| slide::find_explanation(lesson, direction).filter(|_| cx.surface.is_presenting);
+        |direction| slide::find_explanation(lesson, direction).filter(|_| cx.surface.asks_class());
     let has_attempt = lesson.at.actions > 0 && lesson.at.solution != SolutionState::Played;
     let before = lesson.clone();
     let sequel = match learn {
@@ -248,7 +248,7 @@ fn go_back(lesson: &mut Rc<LessonState>) -> Sequel {
 /// Shows the step's last stop: its end, with the answer and its explanation, or with the solution.
 pub(crate) fn show_outcome(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
     attempt::keep(lesson, run, cx);
-    let is_slide = cx.surface.is_presenting;
+    let is_slide = cx.surface.asks_class();
     let open = Rc::make_mut(lesson);
     if open.is_asking() {
         open.at.answer = AnswerState::Given(None);

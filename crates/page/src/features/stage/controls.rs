@@ -145,7 +145,7 @@ fn press_button(run: &mut Run, role: &mut Role, cx: &mut Context, action: Button
         // The caption and *Commands* show a refusal.
         _ = commands::execute(run, role, cx, EnteredLine::of(statement, Author::Pressed), Manner::Managed);
     }
-    screen::watch_command(run, cx.screen);
+    screen::watch_command(run, role, cx);
 }
 
 /// Runs the lines of a button. Only one that corrects the field's text takes that text away.

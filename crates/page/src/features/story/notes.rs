@@ -4,6 +4,7 @@ use crate::base::direction::Direction;
 use crate::features::demo::state::hash_last_line;
 use crate::features::guide::state::Guide;
 use crate::model::activity::{Role, Story};
+use crate::model::behaviour::Captions;
 use crate::model::context::Context;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
@@ -55,7 +56,7 @@ pub(crate) fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
     let ends_with_note =
         recording.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
     let is_complete = cx.page(run, role).is_prepared()
-        || cx.surface.is_embedded
+        || cx.surface.keeps_layout()
         || role.is_staged()
         || recording.is_real()
         || run.demo.no_ending_after == hash_last_line(recording)
@@ -141,13 +142,11 @@ pub fn tell(role: &mut Role) {
 
 /// Returns whether the run is a story. While presenting, any simulated run with captions is one.
 fn is_story(page: &RunPage) -> bool {
-    match page.role {
-        Role::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => true,
-        Role::Story(Story::Demo) => exist(page.run) || find_story(page.run).is_some(),
-        Role::FreePlay => {
-            page.surface.is_presenting && !page.run.timeline.player().recording().is_real() && exist(page.run)
-        }
-        Role::Lesson(_) | Role::Live => false,
+    match page.behaviour().captions() {
+        Captions::Always => true,
+        Captions::OfAnyBranch => exist(page.run) || find_story(page.run).is_some(),
+        Captions::OfOpenBranch => !page.run.timeline.player().recording().is_real() && exist(page.run),
+        Captions::Never => false,
     }
 }
 

@@ -33,7 +33,7 @@ pub(crate) fn begin(run: &mut Run, cx: &Context, story: Story) {
     };
 
     run.timeline.playback_mut().choose_slowdown(scenario.slowdown);
-    if !cx.surface.is_embedded {
+    if !cx.surface.keeps_layout() {
         run.timeline.playback_mut().leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
     }
     run.guide.tried.scenarios.insert(id.to_string());

@@ -145,7 +145,7 @@ fn run_script_line(
         return Err(mistake.into());
     }
     let result = run_parsed(run, role, cx, text, spelling, lines, entrance);
-    screen::watch_command(run, cx.screen);
+    screen::watch_command(run, role, cx);
     result.map_err(Failure::Reported)
 }
 
@@ -450,7 +450,7 @@ fn replace_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player,
     branches::replace_run(run, role, cx, |run, role, cx| loading::begin_with(run, role, cx, player));
     dropped.into_iter().for_each(|text| print_line(run, LineContent::Remark(text)));
     if let Some(earlier_run) = earlier_run {
-        cx.screen.notice = (!cx.surface.is_embedded).then(|| autosave::announce_set_aside(&run.name));
+        cx.screen.notice = (cx.surface.uses_storage()).then(|| autosave::announce_set_aside(&run.name));
         cx.request(Request::SaveClosed(earlier_run));
     }
     if was_real || is_worth_keeping {

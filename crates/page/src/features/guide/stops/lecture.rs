@@ -23,7 +23,7 @@ const OPEN_EDITOR: Action = Action::Page(PageAction::OpenLibrary(LibraryTab::Run
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn offer_to_add(page: &Page) -> Option<Control<Action>> {
     let item =
-        items::find_shown(page).filter(|_| !page.surface.is_embedded && page.visitor.locks.is_empty())?;
+        items::find_shown(page).filter(|_| page.surface.offers_detours() && page.visitor.locks.is_empty())?;
     Some(match item.find_in(page.visitor.lecture.items()) {
         Some(_) => Control::new(phrase!("lecture.added").text(), OPEN_EDITOR),
         None => Control::new(phrase!("lecture.add").text(), LectureAction::Add(item).into()),
@@ -84,7 +84,7 @@ pub(super) fn adapt(page: &Page, stops: &mut Stops<Action>, position: usize) {
         }
         stops.extras.push(Control::new(phrase!("demo.edit").text(), Action::Demo(DemoAction::Open)));
     }
-    if page.surface.is_embedded {
+    if !page.surface.offers_detours() {
         return;
     }
     if stops.extras.iter().all(|extra| extra.msg != Some(Action::Page(PageAction::OpenNotes))) {
