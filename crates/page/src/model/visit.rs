@@ -36,6 +36,9 @@ pub enum LateWork {
     /// The search for a run that fails without a rule.
     Search,
     PickedFile,
+    DailyChallenge,
+    /// The check of draft lessons, from a folder or a link.
+    Drafts,
 }
 
 /// An activity, with all that the page shows around it.

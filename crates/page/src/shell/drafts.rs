@@ -17,6 +17,7 @@ use crate::model::activity::{Move, Role};
 use crate::model::context::Request;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
+use crate::model::visit::LateWork;
 use crate::shell::lessons;
 use crate::shell::model::Model;
 
@@ -49,6 +50,7 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
     }
     model.place.screen.dialog = None;
     lessons::update(model, step.map_or(LessonAction::Show, LessonAction::Open));
+    model.visit.wait_for(LateWork::Drafts);
     Ok(())
 }
 
@@ -80,6 +82,7 @@ pub(crate) fn on_folder_read(model: &mut Model, report: &str) {
     if model.page().lesson().is_none() {
         model.with_course(loading::show_list);
     }
+    model.visit.wait_for(LateWork::Drafts);
 }
 
 pub(crate) fn show_preview(model: &mut Model, report: Option<&str>) {
@@ -91,6 +94,7 @@ pub(crate) fn show_preview(model: &mut Model, report: Option<&str>) {
         }
         Verdict::Unchecked => {}
         Verdict::Rendered(only_lesson) => {
+            let only_lesson = only_lesson.filter(|_| model.visit.is_waiting_for(LateWork::Drafts));
             reload(model);
             let open = model.page().lesson().map(|lesson| &lesson.link);
             let is_closed =

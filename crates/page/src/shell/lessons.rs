@@ -11,6 +11,7 @@ use crate::features::result_codes::state::MarksAction;
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::model::activity::{Activity, Move};
 use crate::model::context::Request;
+use crate::model::visit::LateWork;
 use crate::shell::model::Model;
 use crate::shell::saving;
 
@@ -40,7 +41,11 @@ pub fn update(model: &mut Model, action: LessonAction) {
         }
         LessonAction::CloseAside => model.place.screen.aside = None,
         LessonAction::OpenReview => model.with_course(review::open_review),
-        LessonAction::OpenDaily => model.with_course(review::open_daily),
+        LessonAction::OpenDaily => {
+            model.with_course(loading::show_list);
+            model.visit.wait_for(LateWork::DailyChallenge);
+            model.with_course(review::open_daily_if_wanted);
+        }
         _ if model.page().lesson().is_none() => model.with_course(loading::show_list),
         action => {
             if action == LessonAction::ComeBack && model.page().is_away() {

@@ -91,8 +91,6 @@ pub struct ReviewState {
     /// Lesson and step of the missed questions to choose from. The lesson of the last one is being loaded.
     pub candidates: Vec<(String, String)>,
     pub review: Option<Review>,
-    /// Whether today's challenge opens as soon as the date and the index are known.
-    pub wants_daily: bool,
     /// The day and the id of the latest daily challenge, as they are stored: `20819 elect-s3`. `None` before the first.
     pub daily: Option<String>,
     pub is_daily_unsaved: bool,

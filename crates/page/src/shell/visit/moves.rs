@@ -180,8 +180,6 @@ fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Pl
         run.fit(&model.visitor, &model.surface, &model.services);
         run.timeline.track_real_time(false);
     }
-    // Today's challenge must not open by itself after the visitor has gone elsewhere.
-    Rc::make_mut(&mut model.visitor.course).review_state.wants_daily = false;
     model.visit.stop_waiting();
     model.last_key = None;
     model.surface.revision += 1;

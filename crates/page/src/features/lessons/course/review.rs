@@ -10,6 +10,7 @@ use crate::features::lessons::state::{LessonAction, LessonState, LoadState};
 use crate::lesson::data::Part;
 use crate::model::activity::Activity;
 use crate::model::context::{Context, Request};
+use crate::model::visit::LateWork;
 
 /// Loads the review question and the challenge for `day`. The missed questions rotate daily.
 pub(crate) fn begin_day(course: &mut Rc<Course>, cx: &mut Context, day: u32) {
@@ -104,12 +105,6 @@ pub(crate) fn resume(course: &mut Rc<Course>, open: &LessonState) {
     }
 }
 
-pub(crate) fn open_daily(course: &mut Rc<Course>, cx: &mut Context) {
-    Rc::make_mut(course).review_state.wants_daily = true;
-    loading::show_list(course, cx);
-    open_daily_if_wanted(course, cx);
-}
-
 /// Records today's challenge once it is known, so that finishing a lesson doesn't change it.
 fn record_daily(course: &mut Rc<Course>, cx: &mut Context) {
     let known = course.review_state.today.zip(course.daily_challenge());
@@ -126,9 +121,8 @@ fn record_daily(course: &mut Rc<Course>, cx: &mut Context) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_daily_if_wanted(course: &mut Rc<Course>, cx: &mut Context) {
     record_daily(course, cx);
-    let daily = course.daily_challenge().filter(|_| course.review_state.wants_daily);
+    let daily = course.daily_challenge().filter(|_| cx.visit.is_waiting_for(LateWork::DailyChallenge));
     if let Some(link) = daily.map(|listed| Link::challenge(&listed.id)) {
-        Rc::make_mut(course).review_state.wants_daily = false;
         // The list was open only while it loaded, so Back shouldn't lead there.
         cx.screen.close_library();
         cx.request(Request::Act(LessonAction::Open(link).into()));
