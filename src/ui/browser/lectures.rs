@@ -3,9 +3,9 @@
 use yew::Callback;
 
 use crate::ui::browser::{clipboard, files, window};
+use crate::ui::state::features::share::dialog::describe_copy;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::{Reply, Ticket};
-use crate::ui::state::shell::sharing::describe_copy;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 

@@ -12,12 +12,12 @@ use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::browser::clipboard;
 use crate::ui::state::features::runs::state::RunsAction;
+use crate::ui::state::features::share::dialog::describe_copy;
 use crate::ui::state::features::share::embed;
 use crate::ui::state::features::share::state::{LinkOption, ShareAction, Sharing};
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::shell::sharing::describe_copy;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
 use crate::ui::view::pictures;
@@ -42,8 +42,8 @@ fn Share(props: &Props) -> Html {
     let Props { sharing, in_lesson, story, send } = props;
     let last_copy = use_state(|| ShareAction::Copy);
     let page = &crate::ui::browser::shared_url();
-    let address = format!("{page}{}", sharing.fragment);
-    let is_parcel = sharing.fragment.starts_with(parcel::MARK);
+    let address = format!("{page}{}", sharing.fragment());
+    let is_parcel = sharing.fragment().starts_with(parcel::MARK);
     let save = if is_parcel {
         Action::Share(ShareAction::SaveLesson)
     } else if sharing.leaves_branches_out() {
@@ -52,10 +52,10 @@ fn Share(props: &Props) -> Html {
         Action::Runs(RunsAction::Export)
     };
     let file = send_on_click(save, send);
-    if let Some(why) = sharing.refusal.filter(|_| sharing.of_lesson) {
+    if let Some(why) = sharing.refusal().filter(|_| sharing.of_lesson()) {
         return html! { <div class="share"><p>{ with_gap(why) }{ phrase!("share.hand_out").text() }</p></div> };
     }
-    if let Some(why) = sharing.refusal {
+    if let Some(why) = sharing.refusal() {
         return html! {
             <div class="share">
                 <p>{ with_gap(why) }{ phrase!("share.open_file").text() }</p>
@@ -67,7 +67,7 @@ fn Share(props: &Props) -> Html {
     }
     let long = sharing.is_long();
     let copy_button = |label: &'static str, copy: ShareAction, is_primary: bool| {
-        let status = if *last_copy == copy { sharing.status.clone() } else { String::new() };
+        let status = if *last_copy == copy { sharing.status().to_string() } else { String::new() };
         let last_copy = last_copy.clone();
         let onclick = send.reform(move |_: MouseEvent| {
             last_copy.set(copy.clone());
@@ -97,7 +97,7 @@ fn Share(props: &Props) -> Html {
             <details>
                 <summary>{ phrase!("share.how_opens").text() }</summary>
                 if *in_lesson { { link_target(sharing, send) } }
-                if !sharing.of_lesson {
+                if !sharing.of_lesson() {
                     <fieldset>
                         <legend>{ phrase!("share.opens").text() }</legend>
                         { for sharing.choices().into_iter().map(|choice| switch(choice, send)) }
@@ -108,12 +108,12 @@ fn Share(props: &Props) -> Html {
             <details>
                 <summary>{ phrase!("share.embed_page").text() }</summary>
                 <p>{ phrase!("share.offline").text() }</p>
-                <ElementSnippet text={embed::element_snippet(page, &sharing.fragment)} />
+                <ElementSnippet text={embed::element_snippet(page, sharing.fragment())} />
                 <p>{ phrase!("share.where_scripts").text() }</p>
                 { snippet(sharing, page, send) }
                 <div class="row">{ copy_button(phrase!("share.copy_snippet").text(), ShareAction::CopySnippet, false) }</div>
             </details>
-            <details open={sharing.is_assignment}><summary>{ phrase!("share.make_assignment").text() }</summary>{ assignment(sharing, send) }</details>
+            <details open={sharing.is_assignment()}><summary>{ phrase!("share.make_assignment").text() }</summary>{ assignment(sharing, send) }</details>
         </div>
     }
 }
@@ -143,8 +143,8 @@ fn ElementSnippet(ElementProps { text }: &ElementProps) -> Html {
 }
 
 fn description(sharing: &Sharing) -> String {
-    match sharing.of_lesson {
-        true if sharing.fragment.starts_with(parcel::MARK) => phrase!("share.anyone_who").to_string(),
+    match sharing.of_lesson() {
+        true if sharing.fragment().starts_with(parcel::MARK) => phrase!("share.anyone_who").to_string(),
         true => phrase!("share.link_opens").to_string(),
         false => sharing.describe_run(),
     }
@@ -152,7 +152,7 @@ fn description(sharing: &Sharing) -> String {
 
 /// Renders the checkbox for the other branches, if the run has any.
 fn branch_choice(sharing: &Sharing, send: &Callback<Msg>) -> Html {
-    if sharing.other_branches == 0 {
+    if sharing.other_branches() == 0 {
         return Html::default();
     }
     let choice =
@@ -168,7 +168,7 @@ fn private_choices(sharing: &Sharing, send: &Callback<Msg>) -> Html {
 
 /// Renders the digest, with which users can check that two machines show the same state.
 fn digest(sharing: &Sharing) -> Html {
-    let Some((digest, moment)) = sharing.digest else { return Html::default() };
+    let Some((digest, moment)) = sharing.digest() else { return Html::default() };
     html! {
         <p class="digest" title={phrase!("share.checksum_every").text()}>
             { phrase!("share.digest", time = words::format_time(moment.at)).to_string() }{ " " }<code>{ digest.to_string() }</code>{ " – " }{ phrase!("share.same_wherever").text() }
@@ -180,7 +180,7 @@ fn digest(sharing: &Sharing) -> Html {
 fn link_target(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let choice = |(of_lesson, word): (bool, &'static str)| {
         let choose = send.reform(move |_: Event| ShareAction::OfLesson(of_lesson).into());
-        html! { <label key={word} class="choice"><input type="radio" name="leads-to" checked={sharing.of_lesson == of_lesson} onchange={choose} />{ word }</label> }
+        html! { <label key={word} class="choice"><input type="radio" name="leads-to" checked={sharing.of_lesson() == of_lesson} onchange={choose} />{ word }</label> }
     };
     html! {
         <fieldset>
@@ -194,7 +194,7 @@ fn link_target(sharing: &Sharing, send: &Callback<Msg>) -> Html {
 fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let lock = |lock: Lock| {
         let switch = send.reform(move |_: Event| ShareAction::Lock(lock).into());
-        let on = sharing.options.locks.has(lock);
+        let on = sharing.options().locks.has(lock);
         html! { <label key={lock.name()} class="choice"><input type="checkbox" checked={on} onchange={switch} />{ lock.sentence() }</label> }
     };
     html! {
@@ -211,12 +211,12 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
 
 /// Renders the `<iframe>` snippet and its size options.
 fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
-    let text = embed::snippet(page, &sharing.fragment, embed::SIZES[sharing.size]);
+    let text = embed::snippet(page, sharing.fragment(), embed::SIZES[sharing.size()]);
     let size = |(at, (width, height)): (usize, &(u32, u32))| {
         let choose = send.reform(move |_: Event| ShareAction::Size(at).into());
         html! {
             <label key={at} class="choice">
-                <input type="radio" name="frame" checked={at == sharing.size} onchange={choose} />{ format!("{width} × {height}") }
+                <input type="radio" name="frame" checked={at == sharing.size()} onchange={choose} />{ format!("{width} × {height}") }
             </label>
         }
     };

@@ -121,7 +121,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("share", _) => {
             update(model, ShareAction::Show);
             *model = page_fixture::in_new_tab(StartupInput {
-                fragment: model.page().screen.sharing.fragment.clone(),
+                fragment: model.page().screen.sharing.fragment().to_string(),
                 ..StartupInput::default()
             });
         }

@@ -1,5 +1,6 @@
 //! *Share*: links, embeds and assignments.
 
 pub mod assignment;
+pub mod dialog;
 pub mod embed;
 pub mod state;

@@ -6,6 +6,7 @@ use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
 use crate::features::runs::origins;
 use crate::features::screen;
+use crate::features::share::dialog;
 use crate::model::action::OpenAction;
 use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
@@ -17,7 +18,7 @@ use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::shell::runs::storage_reports;
 use crate::shell::update::finish;
-use crate::shell::{self, search, sharing};
+use crate::shell::{self, search};
 use crate::words::language::phrase;
 
 /// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
@@ -82,9 +83,9 @@ fn update(model: &mut Model, reply: Reply) {
             if let Some(open) =
                 model.place.activity.lesson_mut().filter(|open| open.at.copy_status == Some("")) =>
         {
-            open.at.copy_status = Some(sharing::describe_copy(is_done))
+            open.at.copy_status = Some(dialog::describe_copy(is_done))
         }
-        Reply::Copied(is_done) => model.place.screen.sharing.status = sharing::describe_copy(is_done).into(),
+        Reply::Copied(is_done) => dialog::report_copy(&mut model.place.screen.sharing, is_done),
         Reply::ReleaseFound(address) => {
             model.with_run(|run, _, cx| origins::add_release_button(run, &mut cx.screen.notice, address))
         }

@@ -1,20 +1,19 @@
-//! Creates and opens links that contain a whole run.
+//! Opens links, and the dialog that makes them.
 
 use crate::features::figure_2;
 use crate::features::inspector::highlight;
 use crate::features::inspector::selection::select;
 use crate::features::lecture::playing;
 use crate::features::lessons::state::LessonAction;
-use crate::features::lessons::{self, subject};
+use crate::features::lessons::subject;
 use crate::features::puzzles;
 use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::NewPace;
 use crate::features::runs::loading;
-use crate::features::runs::saved_run;
 use crate::features::script::link::{self, ScriptLink};
-use crate::features::share::assignment::{self, show_locks, show_refusal};
-use crate::features::share::embed::SIZES;
-use crate::features::share::state::{ShareAction, Sharing};
+use crate::features::share::assignment::{show_locks, show_refusal};
+use crate::features::share::dialog;
+use crate::features::share::state::ShareAction;
 use crate::features::story::notes;
 use crate::lesson::course::Files;
 use crate::model::action::{Action, OpenAction};
@@ -23,178 +22,31 @@ use crate::model::context::Context;
 use crate::model::layout::LibraryTab;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::page::RunPage;
 use crate::model::route::{Route, Target};
 use crate::model::run::Run;
 use crate::model::screen::{Dialog, Screen};
 use crate::recording::link::locks::{Lock, Locks};
-use crate::recording::link::{Link, Options, View, check_size};
+use crate::recording::link::{Link, Options, View};
 use crate::recording::saved::{SavedBranch, SavedRun};
-use crate::recording::{Digest, Moment, Origin};
+use crate::recording::{Moment, Origin};
 use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::shell::{self, exercises, scenarios, settings};
 use crate::sim::event::EventId;
-use crate::timeline::playback::{Pause, SPEEDS};
+use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
-/// Applies a user action to the Share dialog.
-pub fn update(model: &mut Model, share: ShareAction) {
-    match share {
-        ShareAction::Show => show_dialog(model, Locks::default()),
-        ShareAction::ShowWith(choice) => {
-            show_dialog(model, Locks::default());
-            model.place.screen.sharing.switch(choice);
-            update_link(model);
-        }
-        ShareAction::Switch(choice) => {
-            model.place.screen.sharing.switch(choice);
-            update_link(model);
-        }
-        ShareAction::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
-        ShareAction::OfLesson(of_lesson) => {
-            model.place.screen.sharing.of_lesson = of_lesson;
-            update_link(model);
-        }
-        ShareAction::Lock(lock) => {
-            model.place.screen.sharing.options.locks.toggle(lock);
-            update_link(model);
-        }
-        ShareAction::Copy => model.effects.push(copy(&model.place.screen.sharing, None)),
-        ShareAction::Size(size) => model.place.screen.sharing.size = size.min(SIZES.len() - 1),
-        ShareAction::CopySnippet => model
-            .effects
-            .push(copy(&model.place.screen.sharing, Some(SIZES[model.place.screen.sharing.size]))),
-        ShareAction::SaveLesson => {
-            let name = format!(
-                "{}.txt",
-                model.page().lesson().map(|lesson| &lesson.link).map_or("lesson", |link| &link.file)
-            );
-            model
-                .effects
-                .push(Effect::Download { name, text: model.place.screen.sharing.fragment.clone() + "\n" });
-        }
-        ShareAction::SaveOpenBranch => {
-            let Some(page) = model.page().with_run() else { return };
-            let text = capture_shared_run(&page).to_file();
-            model.effects.push(Effect::Download { name: format!("{}.raft", page.run.name), text });
-        }
+/// Applies an action to the dialog *Share*.
+pub fn update(model: &mut Model, action: ShareAction) {
+    if matches!(action, ShareAction::Show | ShareAction::ShowWith(_) | ShareAction::Assign) {
+        model.with_run(|run, _, _| run.timeline.playback_mut().pause(Pause::Share));
+        model.place.screen.dialog = Some(Dialog::Share);
+        model.place.screen.status.clear();
     }
-}
-
-/// Says whether a text was copied, or else what to do.
-pub fn describe_copy(done: bool) -> &'static str {
-    if done { phrase!("share.copied").text() } else { phrase!("share.browser_blocked").text() }
-}
-
-fn show_dialog(model: &mut Model, locks: Locks) {
-    model.with_run(|run, _, _| run.timeline.playback_mut().pause(Pause::Share));
-    let options = Options { locks, ..Options::default() };
-    let of_lesson =
-        model.page().behaviour().shares_activity() || model.page().unmodified_scenario().is_some();
-    let size = model.place.screen.sharing.size;
-    model.place.screen.sharing = Sharing {
-        here: model.activity().run().is_none_or(|run| notes::slide(run).count == 0)
-            || model.page().is_staged(),
-        is_assignment: !locks.is_empty(),
-        of_lesson,
-        size,
-        options,
-        ..Sharing::default()
-    };
-    model.place.screen.dialog = Some(Dialog::Share);
-    model.place.screen.status.clear();
-    update_link(model);
-}
-
-/// Returns the effect that copies the link, or with `frame` the HTML of an embed of that size.
-fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> Effect {
-    Effect::CopyAddress { fragment: sharing.fragment.clone(), frame }
-}
-
-fn update_link(model: &mut Model) {
-    model.place.screen.sharing.other_branches =
-        model.activity().run().map_or(0, |run| run.branches.all.len().saturating_sub(1));
-    let page = model.page();
-    let mut sharing = page.screen.sharing.clone();
-    let draft = page.services.drafts.as_ref().zip(page.lesson()).filter(|_| sharing.of_lesson);
-    let own = draft.and_then(|(drafts, lesson)| drafts.link_to_share(&lesson.link, sharing.included));
-    sharing.private = own.as_ref().map(|(_, private)| *private).unwrap_or_default();
-    let own = own.map(|(link, _)| link);
-    let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link.fragment()));
-    let lesson = page.puzzles().map(|puzzles| puzzles.fragment()).or(lesson);
-    let lesson = page.practice().map(|round| round.fragment_to_share()).or(lesson);
-    let lesson = page.lesson().and_then(|open| lessons::homework::fragment(open)).or(lesson);
-    let named = lesson.or_else(|| page.unmodified_scenario().map(|scenario| scenario.fragment()));
-    match (named, page.with_run()) {
-        (Some(fragment), run) if sharing.of_lesson || run.is_none() => {
-            sharing.fragment = assignment::append_locks(&fragment, sharing.options.locks);
-            sharing.other_branches = 0;
-            sharing.waiting_commands = 0;
-        }
-        (_, Some(page)) => {
-            let link = make_link(&page);
-
-            sharing.fragment = link.encode();
-            sharing.waiting_commands = link.run.count_waiting();
-        }
-        (_, None) => {}
-    }
-    sharing.refusal = own.map_or_else(|| check_size(&sharing.fragment).err(), Result::err);
-    sharing.digest = page.with_run().filter(|_| !sharing.of_lesson).map(|page| digest(&page));
-    sharing.status.clear();
+    let mut sharing = model.place.screen.sharing.clone();
+    model.effects.extend(dialog::update(&mut sharing, &model.page(), action));
     model.place.screen.sharing = sharing;
-}
-
-/// Returns the digest at the position where the link opens.
-fn digest(page: &RunPage) -> (Digest, Moment) {
-    let start = opening_moment(page.run);
-    if page.screen.sharing.here
-        || page.run.timeline.now() == page.run.timeline.latest()
-            && start == Moment::end_of(page.run.timeline.latest())
-    {
-        return (page.run.timeline.player().digest(), page.run.timeline.player().moment());
-    }
-    let mut player = page.run.timeline.player().clone();
-    player.go_to(start);
-    (player.digest(), player.moment())
-}
-
-/// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
-fn opening_moment(run: &Run) -> Moment {
-    run.timeline.player().recording().first_note().unwrap_or(Moment::end_of(run.timeline.latest()))
-}
-
-/// Returns the run with the branches that the dialog shares.
-fn capture_shared_run(page: &RunPage) -> SavedRun {
-    let mut run = saved_run::capture(page.run);
-    if page.screen.sharing.leaves_branches_out() {
-        run.branches.clear();
-    }
-    run
-}
-
-fn make_link(page: &RunPage) -> Link {
-    let mut run = capture_shared_run(page);
-    let mut view = capture_view(page.run);
-    if !page.screen.sharing.here {
-        run.open.now = opening_moment(page.run);
-        view = View { range: view.range, ..View::default() };
-    }
-    let name = notes::exist(page.run).then(|| page.run.name.clone());
-    Link { run, name, options: page.screen.sharing.options, view }
-}
-
-/// Captures the current speed, caption and selection, and the chart's range.
-fn capture_view(run: &Run) -> View {
-    View {
-        seen: None,
-        slowed: Some(SPEEDS[run.timeline.playback().stop]),
-        told: run.timeline.caption().told.event.filter(|_| run.timeline.shows_event()).map(|event| event.0),
-        selected: run.selection.and_then(highlight::format_attribute),
-        range: run.chart.range(),
-    }
 }
 
 /// Restores the view stored in a link, ignoring items that do not exist.

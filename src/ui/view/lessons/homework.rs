@@ -12,8 +12,8 @@ use crate::ui::state::features::lessons::homework::{count_solved, get_identity, 
 use crate::ui::state::features::lessons::link::{Homework, MAX_LABEL_CHARS};
 use crate::ui::state::features::lessons::state::HandInAction;
 use crate::ui::state::features::share::assignment::append_locks;
+use crate::ui::state::features::share::dialog::describe_copy;
 use crate::ui::state::model::input::Input;
-use crate::ui::state::shell::sharing::describe_copy;
 use crate::ui::view::button;
 use crate::ui::view::lessons::{Props, students};
 use crate::words::language::phrase;

@@ -11,32 +11,32 @@ use crate::words::language::phrase;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sharing {
     /// The fragment of the address.
-    pub fragment: String,
+    pub(super) fragment: String,
     /// Why there can be no link, or `None` if there is one.
-    pub refusal: Option<&'static str>,
+    pub(super) refusal: Option<&'static str>,
     /// How the linked page opens.
-    pub options: Options,
+    pub(super) options: Options,
     /// Whether the link opens at the playhead rather than at the end.
-    pub here: bool,
+    pub(super) here: bool,
     /// Whether the link opens the current lesson, challenge or scenario rather than the recorded run.
-    pub of_lesson: bool,
+    pub(super) of_lesson: bool,
     /// Index of the selected iframe size.
-    pub size: usize,
+    pub(super) size: usize,
     /// The run's digest and the position at which the link opens. The digest is the same on every machine.
-    pub digest: Option<(Digest, Moment)>,
+    pub(super) digest: Option<(Digest, Moment)>,
     /// The status message after copying.
-    pub status: String,
+    pub(super) status: String,
     /// Whether the dialog was opened to make an assignment.
-    pub is_assignment: bool,
+    pub(super) is_assignment: bool,
     /// The number of the run's branches besides the open one; 0 unless the link is to a run.
-    pub other_branches: usize,
+    pub(super) other_branches: usize,
     /// Whether the link is to hold those branches; `None` until the visitor has chosen.
-    pub wants_branches: Option<bool>,
+    pub(super) wants_branches: Option<bool>,
     /// The number of waiting commands that the link holds.
-    pub waiting_commands: usize,
+    pub(super) waiting_commands: usize,
     /// What a lesson of one's own has that isn't meant for students, and what of that the link is to hold.
-    pub private: Included,
-    pub included: Included,
+    pub(super) private: Included,
+    pub(super) included: Included,
 }
 
 /// A user action in the Share dialog.
@@ -90,6 +90,47 @@ pub enum LinkOption {
 }
 
 impl Sharing {
+    pub fn fragment(&self) -> &str {
+        &self.fragment
+    }
+
+    pub fn refusal(&self) -> Option<&'static str> {
+        self.refusal
+    }
+
+    pub fn options(&self) -> Options {
+        self.options
+    }
+
+    pub fn of_lesson(&self) -> bool {
+        self.of_lesson
+    }
+
+    pub fn size(&self) -> usize {
+        self.size
+    }
+
+    pub fn digest(&self) -> Option<(Digest, Moment)> {
+        self.digest
+    }
+
+    pub fn status(&self) -> &str {
+        &self.status
+    }
+
+    pub fn is_assignment(&self) -> bool {
+        self.is_assignment
+    }
+
+    pub fn other_branches(&self) -> usize {
+        self.other_branches
+    }
+
+    #[cfg(test)]
+    pub(crate) fn included(&self) -> Included {
+        self.included
+    }
+
     /// Returns whether the link is too long to share reliably.
     pub fn is_long(&self) -> bool {
         self.fragment.len() > MAX_LINK_LENGTH
@@ -140,7 +181,7 @@ impl Sharing {
         choices.into_iter().flatten().collect()
     }
 
-    pub fn switch(&mut self, choice: LinkOption) {
+    pub(super) fn switch(&mut self, choice: LinkOption) {
         let on = match choice {
             LinkOption::Here => &mut self.here,
             LinkOption::Play => &mut self.options.playing,

@@ -84,7 +84,7 @@ fn link_to_a_run() -> String {
         run_command_line(&mut model, line);
     }
     update(&mut model, ShareAction::Show);
-    model.place.screen.sharing.fragment
+    model.place.screen.sharing.fragment().to_string()
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -276,7 +276,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     update(&mut model, ShareAction::Show);
     update(&mut model, ShareAction::Switch(LinkOption::Bare));
-    let fragment = model.place.screen.sharing.fragment.clone();
+    let fragment = model.place.screen.sharing.fragment().to_string();
     assert!(!model.place.screen.sharing.is_long(), "{fragment}");
     let remembered = StartupInput { fragment, ..StartupInput::default() };
     let mut other = page_fixture::in_new_tab(remembered);
@@ -297,7 +297,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     assert_eq!(other.run().timeline.caption().told, model.run().timeline.caption().told);
     assert!(other.place.screen.folded && !other.run().timeline.playback().playing);
     update(&mut model, ShareAction::Switch(LinkOption::Here));
-    let link = Link::decode(&model.place.screen.sharing.fragment).unwrap();
+    let link = Link::decode(model.place.screen.sharing.fragment()).unwrap();
     assert_eq!((link.run.open.now.at, link.options.without_console), (model.run().timeline.latest(), true));
 }
 
@@ -307,7 +307,7 @@ fn link_before_the_first_leader_keeps_its_speed() {
     update(&mut model, SeekAction::Start);
     update(&mut model, ShareAction::Show);
     let other = page_fixture::in_new_tab(StartupInput {
-        fragment: model.place.screen.sharing.fragment.clone(),
+        fragment: model.place.screen.sharing.fragment().to_string(),
         ..StartupInput::default()
     });
     assert_eq!(
@@ -321,7 +321,7 @@ fn reloading_a_link_keeps_later_changes() {
     let (mut model, _) = model_with_two_branches();
     update(&mut model, ShareAction::Show);
     update(&mut model, ShareAction::Switch(LinkOption::Bare));
-    let fragment = model.place.screen.sharing.fragment.clone();
+    let fragment = model.place.screen.sharing.fragment().to_string();
     run_command_line(&mut model, "SET x 1");
     let left_open = Some(("Shared run".into(), saved_run::write(model.run())));
     let again = page_fixture::in_new_tab(StartupInput {

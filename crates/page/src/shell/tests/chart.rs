@@ -127,7 +127,7 @@ fn a_link_has_the_range_and_the_whole_run_wherever_its_playhead_is() {
     update(&mut model, ChartAction::ChooseRange(Some(TimeRange { from, to: from + Micros::millis(3_500) })));
     update(&mut model, SeekAction::ToTime(Time(500_000)));
     update(&mut model, Action::Share(ShareAction::Show));
-    let mut opened = crate::page_fixture::at_address(&model.place.screen.sharing.fragment);
+    let mut opened = crate::page_fixture::at_address(model.place.screen.sharing.fragment());
     // On a slow device, or in a long run, opening plays only a part of the future.
     opened.with_run(|run, _, _| {
         run.timeline.forget_future();

@@ -254,7 +254,7 @@ fn only_ones_own_demo_can_be_edited() {
 fn a_demo_from_a_link_is_kept_with_one_press() {
     let mut model = record(&SCRIPT);
     update(&mut model, ShareAction::Show);
-    let mut linked = page_fixture::at_address(&model.place.screen.sharing.fragment);
+    let mut linked = page_fixture::at_address(model.place.screen.sharing.fragment());
     assert!(editor::can_keep(&linked.run_page()));
     send(&mut linked, DemoAction::Keep);
     let storage = MemoryStorage::default();
@@ -270,7 +270,7 @@ fn a_demo_from_a_link_is_kept_with_one_press() {
 fn the_first_edit_of_a_demo_from_a_link_says_that_it_is_kept() {
     let mut model = record(&SCRIPT);
     update(&mut model, ShareAction::Show);
-    let mut linked = page_fixture::at_address(&model.place.screen.sharing.fragment);
+    let mut linked = page_fixture::at_address(model.place.screen.sharing.fragment());
     send(&mut linked, DemoAction::Delete(1));
     assert!(linked.effects.contains(&Effect::SaveRun));
     assert!(

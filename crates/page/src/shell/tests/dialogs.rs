@@ -344,7 +344,7 @@ impl Visitor {
             ShareAction::SaveLesson,
             ShareAction::SaveOpenBranch,
         ];
-        let link = Msg::linked(self.type_text(&[&model.place.screen.sharing.fragment]));
+        let link = Msg::linked(self.type_text(&[model.place.screen.sharing.fragment()]));
         self.pick(own.map(Msg::from).into_iter().chain([link]))
     }
 

@@ -74,7 +74,7 @@ fn the_idle_write_never_changes_a_users_run() {
     let mut touched = new_model();
     update(&mut touched, ShareAction::Show);
     let linked = page_fixture::in_new_tab(StartupInput {
-        fragment: touched.place.screen.sharing.fragment.clone(),
+        fragment: touched.place.screen.sharing.fragment().to_string(),
         ..StartupInput::default()
     });
     let saved = page_fixture::in_new_tab(StartupInput {

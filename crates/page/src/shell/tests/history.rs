@@ -193,7 +193,7 @@ fn an_older_link_that_names_a_visible_part_opens_at_its_moment() {
     let mut model = showing(&writes(2));
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
     update(&mut model, ShareAction::Show);
-    let mut link = Link::decode(&model.place.screen.sharing.fragment).unwrap();
+    let mut link = Link::decode(model.place.screen.sharing.fragment()).unwrap();
     link.view.seen = Some((0, 20_000));
     let other = page_fixture::in_new_tab(StartupInput {
         fragment: link.encode(),

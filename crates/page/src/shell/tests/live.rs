@@ -371,7 +371,8 @@ fn files_links_and_scenarios_send_nothing() {
         + "kill S1\nSET x 1\n";
     other.send(ShareAction::Show);
     let begin = Action::Open(OpenAction::Begin { name: None, script: script.clone(), play: true });
-    let links = [other.model.place.screen.sharing.fragment, "#scenario=crash".into()].map(Msg::linked);
+    let links =
+        [other.model.place.screen.sharing.fragment().to_string(), "#scenario=crash".into()].map(Msg::linked);
     for msg in
         [Msg::from(file("kill S1\nSET x 1\n")), file(&script).into(), begin.into()].into_iter().chain(links)
     {
@@ -487,7 +488,7 @@ fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulat
     page.send(ShareAction::Show);
     for msg in [
         file(&saved_run::write(page.model.run())).into(),
-        Msg::linked(page.model.place.screen.sharing.fragment.clone()),
+        Msg::linked(page.model.place.screen.sharing.fragment().to_string()),
     ] {
         let mut model = new_model();
         update(&mut model, msg);

@@ -261,7 +261,7 @@ fn palette_cuts_and_heals_links_and_exports() {
     run_first_match(&mut model, "save png ring");
     assert!(model.effects.contains(&Effect::SavePicture(View::Ring, Format::Png)));
     run_first_match(&mut model, "share run playing");
-    assert!(model.place.screen.dialog == Some(Dialog::Share) && model.place.screen.sharing.options.playing);
+    assert!(model.place.screen.dialog == Some(Dialog::Share) && model.place.screen.sharing.options().playing);
 }
 
 #[test]

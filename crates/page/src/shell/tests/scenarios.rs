@@ -35,7 +35,7 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
         }
         assert!(!needs_saving(&model.page()));
         update(&mut model, ShareAction::Show);
-        assert_eq!(model.place.screen.sharing.fragment, scenario.fragment());
+        assert_eq!(model.place.screen.sharing.fragment(), scenario.fragment());
     }
 }
 

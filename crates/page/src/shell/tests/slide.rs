@@ -50,7 +50,7 @@ fn a_demo_gets_its_subjects_from_its_run_and_its_captions() {
 fn a_named_subject_wins_and_travels_in_the_link() {
     let mut model = open_demo(&format!("# Subject 2: ring\n# Subject 3: logs\n{DEMO}"));
     update(&mut model, Action::Share(ShareAction::Show));
-    let received = at_address(&model.place.screen.sharing.fragment);
+    let received = at_address(model.place.screen.sharing.fragment());
     assert_eq!(present_stops(received), [Ring, Ring, Logs, Logs].map(Some));
 }
 

@@ -132,7 +132,7 @@ fn a_saved_run_opens_as_its_link_does() {
     assert_eq!(place(&saved), "<b>Crash ü (1, 3) one");
     let layout = saved.page().layout();
     update(&mut saved, ShareAction::Show);
-    let linked = opened(Msg::linked(saved.place.screen.sharing.fragment.clone()));
+    let linked = opened(Msg::linked(saved.place.screen.sharing.fragment().to_string()));
     assert_eq!(
         (place(&linked), linked.run().timeline.now(), linked.page().layout()),
         (place(&saved), saved.run().timeline.now(), layout)

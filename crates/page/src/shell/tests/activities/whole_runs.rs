@@ -89,7 +89,7 @@ fn describe_run(tab: &Tab) -> String {
 
 fn share(tab: &mut Tab, presses: impl IntoIterator<Item = ShareAction>) -> Tab {
     presses.into_iter().for_each(|press| tab.send(press));
-    Tab::open(&tab.model.place.screen.sharing.fragment)
+    Tab::open(tab.model.place.screen.sharing.fragment())
 }
 
 #[test]

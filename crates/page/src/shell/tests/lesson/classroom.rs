@@ -213,7 +213,7 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
             matches!(&model.visitor.course.glossary, LoadState::Here(words) if words.contains_key("term"))
         );
         send(&mut model, Action::Share(ShareAction::Show));
-        assert_eq!(model.place.screen.sharing.fragment, address);
+        assert_eq!(model.place.screen.sharing.fragment(), address);
     }
 }
 
@@ -232,13 +232,13 @@ fn neither_share_nor_the_address_gives_students_what_is_private() {
     assert!(!find_secrets(&address::derive(&teacher.page()))[0]);
     assert!(find_secrets(&reload::write(&teacher.page()).unwrap())[0], "a reload keeps the notes");
     send(&mut teacher, ShareAction::Show);
-    let link = teacher.place.screen.sharing.fragment.clone();
+    let link = teacher.place.screen.sharing.fragment().to_string();
     assert_eq!(find_secrets(&link), [false; 3]);
     for (nth, (option, ..)) in teacher.place.screen.sharing.list_private_choices().into_iter().enumerate() {
         send(&mut teacher, ShareAction::Switch(option));
-        assert_eq!(find_secrets(&teacher.place.screen.sharing.fragment), [0, 1, 2].map(|it| it <= nth));
+        assert_eq!(find_secrets(teacher.place.screen.sharing.fragment()), [0, 1, 2].map(|it| it <= nth));
     }
-    assert_eq!(teacher.place.screen.sharing.included, Included::ALL);
+    assert_eq!(teacher.place.screen.sharing.included(), Included::ALL);
 
     let mut student = new_model();
     send(&mut student, Msg::linked(link));
@@ -276,12 +276,12 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
     }
     send(&mut model, Action::Share(ShareAction::Show));
     assert_eq!(
-        model.place.screen.sharing.digest.unwrap().1.at,
-        RunLink::decode(&model.place.screen.sharing.fragment).unwrap().run.open.now.at
+        model.place.screen.sharing.digest().unwrap().1.at,
+        RunLink::decode(model.place.screen.sharing.fragment()).unwrap().run.open.now.at
     );
     let mut reader = new_model();
     update(&mut reader, Input::ReducedMotion(true));
-    send(&mut reader, Msg::linked(model.place.screen.sharing.fragment));
+    send(&mut reader, Msg::linked(model.place.screen.sharing.fragment().to_string()));
     for text in ["one", "two"] {
         assert_eq!(
             (notes::slide(reader.run()).text.as_deref(), notes::are_told(&reader.run_page())),

@@ -39,7 +39,7 @@ fn the_address_and_a_shared_link_keep_the_homework() {
     assert_eq!(model.open_lesson().homework_position(), Some(1));
     assert_eq!(address::derive(&model.page()), address);
     update(&mut model, ShareAction::Show);
-    assert_eq!(model.place.screen.sharing.fragment, LINK);
+    assert_eq!(model.place.screen.sharing.fragment(), LINK);
 }
 
 #[test]

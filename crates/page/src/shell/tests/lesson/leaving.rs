@@ -88,7 +88,7 @@ fn back_returns_to_a_shared_run_with_the_visitors_changes() {
     let mut sender = new_model();
     enter_line(&mut sender, "kill S1");
     update(&mut sender, ShareAction::Show);
-    let link = sender.place.screen.sharing.fragment;
+    let link = sender.place.screen.sharing.fragment().to_string();
     let mut model = page_fixture::at_address(&link);
     enter_line(&mut model, "kill S2");
     for address in ["#challenge=elect-s3", "#scenario=crash", "#challenge=elect-s3"] {

@@ -165,8 +165,8 @@ impl Session {
         let mut tab = self.tab.clone();
         tab.send(ShareAction::Show);
         let sharing = &tab.model.place.screen.sharing;
-        let is_offered = tab.model.place.screen.dialog == Some(Dialog::Share) && sharing.refusal.is_none();
-        (is_offered && !sharing.of_lesson).then(|| Session::open(&sharing.fragment, false))
+        let is_offered = tab.model.place.screen.dialog == Some(Dialog::Share) && sharing.refusal().is_none();
+        (is_offered && !sharing.of_lesson()).then(|| Session::open(sharing.fragment(), false))
     }
 
     /// Delivers the course's files and the cases, until the page asks for no more.
