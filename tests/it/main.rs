@@ -25,6 +25,7 @@ mod literal_words;
 mod long_runs;
 #[path = "../common/memory.rs"]
 mod memory;
+mod modes;
 mod observation;
 mod old_meanings;
 mod outages;
