@@ -1,6 +1,7 @@
-//! Tells the kinds of files apart that can be opened as a run.
+//! The visitor's saved runs: their files, their storage, and when they are saved.
 
 pub mod autosave;
+pub mod draft;
 pub mod file_kind;
 pub mod loading;
 pub mod origins;

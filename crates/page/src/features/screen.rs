@@ -2,6 +2,7 @@
 
 pub mod layers;
 pub mod panes;
+pub mod preferences;
 
 use std::rc::Rc;
 

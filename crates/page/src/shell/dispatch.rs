@@ -27,7 +27,7 @@ use crate::features::puzzles::state::PuzzleAction;
 use crate::features::result_codes;
 use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::NewPace;
-use crate::features::screen::{self, layers, panes};
+use crate::features::screen::{self, layers, panes, preferences};
 use crate::features::script;
 use crate::features::search::action::PaletteAction;
 use crate::features::search::{self as palette, ChosenAction};
@@ -308,6 +308,8 @@ fn leave(model: &mut Model, action: LeaveAction) {
 }
 
 fn update_page(model: &mut Model, action: PageAction) {
+    let text_size = model.visitor.text_size;
+    let Model { visitor, surface, effects, .. } = model;
     match action {
         PageAction::CloseDialog => model.place.screen.dialog = None,
         PageAction::OpenLibrary(library_tab) => settings::open_library(model, library_tab),
@@ -321,12 +323,12 @@ fn update_page(model: &mut Model, action: PageAction) {
         PageAction::UnfoldLogs => {
             model.place.activity.lesson_mut().into_iter().for_each(|open| open.at.shows_logs = true)
         }
-        PageAction::ChangeTheme => settings::change_theme(model),
-        PageAction::SetPreferences(chosen) => settings::apply_preferences(model, chosen),
+        PageAction::ChangeTheme => preferences::change_theme(visitor, surface, effects),
+        PageAction::SetPreferences(chosen) => preferences::apply(visitor, chosen, effects),
         PageAction::SwitchWords => settings::toggle_paper_words(model),
-        PageAction::SetTextSize(size) => settings::set_text_size(model, size),
-        PageAction::EnlargeText => settings::set_text_size(model, model.visitor.text_size.larger()),
-        PageAction::ShrinkText => settings::set_text_size(model, model.visitor.text_size.smaller()),
+        PageAction::SetTextSize(size) => preferences::set_text_size(visitor, surface, size, effects),
+        PageAction::EnlargeText => preferences::set_text_size(visitor, surface, text_size.larger(), effects),
+        PageAction::ShrinkText => preferences::set_text_size(visitor, surface, text_size.smaller(), effects),
         PageAction::ShowLocks => model.with_context(assignment::show_locks),
         PageAction::Define(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
         PageAction::Dismiss => model.place.screen.notice = None,

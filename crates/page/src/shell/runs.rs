@@ -8,6 +8,7 @@ use crate::export::{self, Form};
 use crate::features::commands::console::line::LineContent;
 use crate::features::runs::NewPace;
 use crate::features::runs::autosave::needs_saving;
+use crate::features::runs::draft;
 use crate::features::runs::pending::Request;
 use crate::features::runs::state::{RunsAction, show_name};
 use crate::model::activity::{Activity, Role};
@@ -61,8 +62,8 @@ pub fn change(model: &mut Model, change: RunsAction) {
             Ok(download) => cx.effects.push(download),
             Err(why) => cx.screen.status = why,
         }),
-        RunsAction::EditDraft(text) => opening::edit_draft(model, text),
-        RunsAction::RestoreDraft { name, text } => opening::restore_draft(model, name, text),
+        RunsAction::EditDraft(text) => draft::edit(&mut model.place.screen, text),
+        RunsAction::RestoreDraft { name, text } => draft::restore(&mut model.place.screen, name, text),
         RunsAction::Discard => deleting::discard_changes(model),
         RunsAction::SaveBackup => model.request_storage(Request::SaveBackup),
         RunsAction::MergeBackup { name, text } => opening::on_text_loaded(model, &name, Ok(text)),

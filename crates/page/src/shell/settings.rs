@@ -1,4 +1,4 @@
-//! Opens dialogs, and applies the visitor's preferences.
+//! Opens dialogs, and switches the presenter view and the choice of words.
 
 use crate::features::lessons;
 use crate::features::lessons::course::loading;
@@ -6,7 +6,7 @@ use crate::features::runs::autosave;
 use crate::features::story::notes;
 use crate::model::layout::{LibraryTab, Section, Tool};
 use crate::model::msg::Effect;
-use crate::model::screen::{Dialog, Preferences, TextSize, Theme};
+use crate::model::screen::Dialog;
 use crate::shell::model::Model;
 use crate::words::language::current;
 
@@ -71,27 +71,6 @@ pub(crate) fn toggle_paper_words(model: &mut Model) {
     (model.visitor.wants_paper_words, model.visitor.overrules_lessons) = (Some(wants), !wants && is_chosen);
     model.place.screen.dialog = None;
     model.effects.push(Effect::SavePreferences);
-}
-
-/// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
-pub(crate) fn set_text_size(model: &mut Model, size: TextSize) {
-    if model.surface.has_large_type() {
-        model.visitor.text_size = size;
-        model.effects.extend([Effect::Paint, Effect::SavePreferences]);
-    }
-}
-
-/// Makes a light page dark, and a dark one light.
-pub(crate) fn change_theme(model: &mut Model) {
-    let preferences = model.visitor.preferences;
-    let theme = if model.surface.is_dark(preferences.theme) { Theme::Light } else { Theme::Dark };
-    apply_preferences(model, Preferences { theme, ..preferences });
-}
-
-/// Applies and saves the user's preferences.
-pub fn apply_preferences(model: &mut Model, preferences: Preferences) {
-    model.visitor.preferences = preferences;
-    model.effects.extend([Effect::Paint, Effect::SavePreferences]);
 }
 
 /// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.

@@ -1,7 +1,6 @@
 //! The search for a run that fails without a rule: its limits, its progress and its result.
 
-use crate::features::rules::worker::{BestRun, SearchRequest, WorkerReport};
-use crate::model::msg::Effect;
+use crate::features::rules::worker::{BestRun, WorkerReport};
 use crate::raft::rules::Rule;
 use crate::words::language::{name_rule, phrase};
 
@@ -16,17 +15,17 @@ pub const RUN_LIMITS: [u64; 4] = [2_000, 20_000, 100_000, 400_000];
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SearchState {
     /// The text that filters the list of rules.
-    filter: String,
+    pub(super) filter: String,
     /// The initial number of servers, or zero to try several sizes.
-    servers: u64,
+    pub(super) servers: u64,
     /// Maximum number of events per run.
-    events: u64,
+    pub(super) events: u64,
     /// Maximum number of runs to try.
-    runs: u64,
+    pub(super) runs: u64,
     /// The rule and status of the latest search.
-    latest: Option<(Rule, SearchStatus)>,
+    pub(super) latest: Option<(Rule, SearchStatus)>,
     /// Number of searches so far. It is also the seed, so each search tries different runs.
-    searches: u64,
+    pub(super) searches: u64,
 }
 
 /// The status of a search. Every count of runs is the number tried.
@@ -104,39 +103,8 @@ impl SearchState {
         self.searches
     }
 
-    /// Applies an action, and returns what the worker has to do.
-    pub(crate) fn update(&mut self, action: SearchAction) -> Option<Effect> {
-        match action {
-            SearchAction::Filter(text) => self.filter = text,
-            SearchAction::Servers(servers) => self.servers = servers,
-            SearchAction::Events(events) => self.events = events,
-            SearchAction::Runs(runs) => self.runs = runs,
-            SearchAction::Begin(rule) => return Some(Effect::Search(self.begin(rule))),
-            SearchAction::Cancel => {
-                if let Some((rule, SearchStatus::Tries { runs, .. })) = self.latest {
-                    self.latest = Some((rule, SearchStatus::Cancelled(runs)));
-                }
-                return Some(Effect::EndSearch);
-            }
-            SearchAction::Take => return self.keep_best().then_some(Effect::EndSearch),
-        }
-        None
-    }
-
-    fn begin(&mut self, rule: Rule) -> SearchRequest {
-        self.searches += 1;
-        self.latest = Some((rule, SearchStatus::Tries { runs: 0, best: None }));
-        SearchRequest {
-            rule,
-            servers: u16::try_from(self.servers).ok().filter(|servers| *servers > 0),
-            actions: self.events as usize,
-            budget: self.runs,
-            seed: self.searches,
-        }
-    }
-
     /// Ends a running search with its best run so far. Returns whether a run now waits to be opened.
-    fn keep_best(&mut self) -> bool {
+    pub(super) fn keep_best(&mut self) -> bool {
         if let Some((rule, SearchStatus::Tries { runs, best: Some(best) })) = &self.latest {
             self.latest = Some((*rule, SearchStatus::Waits { runs: *runs, best: best.clone() }));
         }

@@ -18,7 +18,6 @@ use crate::features::story::notes;
 use crate::model::action::Action;
 use crate::model::activity::{Role, Story};
 use crate::model::context::Context;
-use crate::model::layout::LibraryTab;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
@@ -148,30 +147,6 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         model.place.screen.notice = Some(Notice { text: text.clone(), offer });
         model.with_run(|run, _, _| run.print(LineContent::Refused(text)));
     }
-}
-
-/// Replaces the text of the script that is being corrected, or with `None` closes it.
-pub(crate) fn edit_draft(model: &mut Model, text: Option<String>) {
-    let draft = &mut model.place.screen.script_draft;
-    match (draft.take(), text) {
-        (Some(old), Some(text)) => *draft = Some(ScriptDraft { text, ..old }),
-        (Some(ScriptDraft { name, text }), None) => {
-            let news = phrase!("open.discarded", name = &name).to_string();
-            let undo = Action::Runs(RunsAction::RestoreDraft { name, text });
-            model.place.screen.notice = Some(Notice::new(news, phrase!("branches.undo").text(), undo));
-            // The library would cover the notice.
-            model.place.screen.close_library();
-        }
-        (None, _) => {}
-    }
-    model.place.screen.status.clear();
-}
-
-/// Goes on with the correction of a script that was closed.
-pub(crate) fn restore_draft(model: &mut Model, name: String, text: String) {
-    model.place.screen.script_draft = Some(ScriptDraft { name, text });
-    model.place.screen.notice = None;
-    model.place.screen.open_library(LibraryTab::Runs);
 }
 
 /// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.
