@@ -39,7 +39,6 @@ use crate::ui::browser::live::Subscription;
 use crate::ui::browser::notes::NotesSender;
 use crate::ui::browser::worker::WorkerHandle;
 use crate::ui::browser::{self, address, focus, presentation};
-use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
@@ -287,7 +286,6 @@ impl Component for App {
             <ContextProvider<Policy> context={page.policy()}>
             // Components keep their texts until their properties change, so other words need new components.
             <><div key={words} {class} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
-                { definitions() }
                 { self.outer_regions.header.clone() }
                     { self.stage(&page) }
                     { self.outer_regions.time.clone() }

@@ -48,12 +48,6 @@ pub fn capture_drawing(document: &Document, view: View) -> Option<Drawing> {
 pub(crate) fn capture_element(root: &Element) -> Drawing {
     let size = root.get_bounding_client_rect();
     let mut marks = String::new();
-    // The hatch pattern is defined outside the picture.
-    if let Some(definitions) =
-        root.owner_document().and_then(|page| page.query_selector(".definitions").ok()?)
-    {
-        write_children(&definitions, true, &mut marks);
-    }
     write_layers(root, &size, None, &mut marks);
     Drawing { marks, width: size.width(), height: size.height() }
 }

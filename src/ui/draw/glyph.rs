@@ -15,8 +15,6 @@ pub mod timer;
 pub mod votes;
 pub(crate) mod wall;
 
-use yew::prelude::*;
-
 use crate::ui::draw::geometry::{Anchor, Point};
 
 /// Formats a length with at most two decimals.
@@ -55,19 +53,6 @@ impl Anchor {
             Anchor::Middle => "middle",
             Anchor::End => "end",
         }
-    }
-}
-
-/// Defines the hatch pattern of the charts. Its SVG must always be displayed, because browsers use the first
-/// pattern with an id and ignore hidden ones.
-pub fn definitions() -> Html {
-    html! {
-        <svg class="ring definitions" aria-hidden="true"><defs>
-            <pattern id="hatch" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                <rect width="7" height="7" class="paper" />
-                <line x1="0" x2="0" y2="7" class="hatching" stroke-width="2" />
-            </pattern>
-        </defs></svg>
     }
 }
 

@@ -22,8 +22,8 @@ use crate::ui::draw::glyph::client::client;
 use crate::ui::draw::glyph::link::{LinkMark, link};
 use crate::ui::draw::glyph::message::{Form, duplicate_outline, held_badge, hue_of, lost, shape};
 use crate::ui::draw::glyph::server::{ServerMark, named_disc};
+use crate::ui::draw::glyph::svg_translate;
 use crate::ui::draw::glyph::timer::timer;
-use crate::ui::draw::glyph::{definitions, svg_translate};
 use crate::ui::view::logs::static_view;
 use crate::ui::view::marks::cases::{Case, LINKS, LOGS, MESSAGES, SERVERS};
 use crate::ui::view::ring::labels::{self, Facts};
@@ -46,7 +46,6 @@ const CLIENT_SAMPLE_SIZE: Size = Size { width: 300.0, height: 60.0 };
 pub fn Marks() -> Html {
     html! {
         <main class="marks-page">
-            { definitions() }
             <h1>{ "Marks" }</h1>
             <p>{ "Hue means term, and nothing else. A disc’s fill shows the role, and a message’s shape its kind. Black counts towards a majority. Nothing is shown by colour alone." }</p>
             <h2>{ "Servers" }</h2>
