@@ -13,7 +13,6 @@ use crate::features::events::tool::Events;
 use crate::features::guide::state::Guide;
 use crate::features::history::viewport::Viewport;
 use crate::features::inside::state::Inside;
-use crate::features::inside::stepper::Stepper;
 use crate::features::reads::Comparison;
 use crate::features::runs::state::TextHash;
 use crate::features::script::state::{ScriptProgress, ScriptRunner};
@@ -187,15 +186,6 @@ impl Run {
     /// Returns the close-up that *Inside* shows; `None` if the tool is closed, or shows a link, an entry or a client.
     pub fn close_up(&self) -> Option<&Rc<CloseUp>> {
         self.inside.current(&self.timeline, self.selection)
-    }
-
-    pub fn step_inside<'a>(&'a mut self, screen: &'a mut Screen) -> Stepper<'a> {
-        Stepper {
-            inside: &mut self.inside,
-            timeline: &mut self.timeline,
-            selection: &mut self.selection,
-            screen,
-        }
     }
 
     /// Returns the open branch as *Commands* reads it.

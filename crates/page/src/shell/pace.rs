@@ -2,6 +2,7 @@
 
 use crate::features::chart;
 use crate::features::real_servers::tracking;
+use crate::model::layout::Tool;
 use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::timeline::lost::MAX_DETAILED_MESSAGES;
 
@@ -31,7 +32,7 @@ impl RunPage<'_> {
     fn is_busy(&self) -> bool {
         self.run.timeline.job().is_some()
             || self.comparison_shown().is_some_and(|it| it.is_moving() || it.recount.is_some())
-            || self.run.events.is_scanning(self.screen)
+            || self.screen.tool() == Some(Tool::Events) && self.run.events.is_scanning()
             || chart::future::is_missing(self)
     }
 

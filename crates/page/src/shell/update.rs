@@ -307,7 +307,9 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
     history::sync(run, role, cx, wall);
     run.inside.sync(&run.timeline, run.selection, role, cx.screen, wall);
     if Rc::ptr_eq(&run.timeline.throttled_frame().frame, run.timeline.frame()) {
-        run.events.sync(&run.timeline, cx.screen, run.viewport.is_scrubbing());
+        if cx.screen.tool() == Some(Tool::Events) {
+            run.events.sync(&run.timeline, run.viewport.is_scrubbing());
+        }
         commands::transcript::sync(run, role, cx, wall.is_some());
     }
 }

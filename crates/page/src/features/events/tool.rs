@@ -5,8 +5,6 @@ use std::rc::Rc;
 use crate::features::events::filter::Filter;
 use crate::features::events::found::EventMatches;
 use crate::features::events::state::{EventList, ScanStatus};
-use crate::model::layout::Tool;
-use crate::model::screen::Screen;
 use crate::timeline::Timeline;
 
 /// The tool *Events*.
@@ -32,11 +30,8 @@ impl Events {
         self.matches.page(pages);
     }
 
-    /// Updates the list for the playhead, if the tool is open. `is_dragged` says whether the playhead is being dragged.
-    pub(crate) fn sync(&mut self, timeline: &Timeline, screen: &Screen, is_dragged: bool) {
-        if screen.tool() != Some(Tool::Events) {
-            return;
-        }
+    /// Updates the list for the playhead. `is_dragged` says whether the playhead is being dragged.
+    pub(crate) fn sync(&mut self, timeline: &Timeline, is_dragged: bool) {
         let is_paused = !timeline.playback().is_advancing() && timeline.seek_goal().is_none() && !is_dragged;
         if let Some(list) = self.matches.sync(timeline.player(), &self.list.filter, is_paused) {
             self.list = Rc::new(list);
@@ -44,7 +39,7 @@ impl Events {
     }
 
     /// Returns whether the list is still scanning the run and needs more animation frames.
-    pub(crate) fn is_scanning(&self, screen: &Screen) -> bool {
-        screen.tool() == Some(Tool::Events) && self.list.farther == ScanStatus::Looks
+    pub(crate) fn is_scanning(&self) -> bool {
+        self.list.farther == ScanStatus::Looks
     }
 }

@@ -6,6 +6,7 @@ use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::features::inside::state::{Inside, InsideAction, Viewpoint};
 use crate::model::layout::Tool;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::raft::ServerId;
 use crate::raft::server::Effect;
@@ -21,10 +22,21 @@ use crate::words::language::phrase;
 
 /// The tool, and all else that its steps may change.
 pub struct Stepper<'a> {
-    pub inside: &'a mut Inside,
-    pub timeline: &'a mut Timeline,
-    pub selection: &'a mut Option<Selection>,
-    pub screen: &'a mut Screen,
+    inside: &'a mut Inside,
+    timeline: &'a mut Timeline,
+    selection: &'a mut Option<Selection>,
+    screen: &'a mut Screen,
+}
+
+impl Run {
+    pub fn step_inside<'a>(&'a mut self, screen: &'a mut Screen) -> Stepper<'a> {
+        Stepper {
+            inside: &mut self.inside,
+            timeline: &mut self.timeline,
+            selection: &mut self.selection,
+            screen,
+        }
+    }
 }
 
 impl Stepper<'_> {
