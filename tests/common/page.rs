@@ -83,7 +83,7 @@ pub fn serve_requested_files(model: &mut Model) {
 pub fn open_lesson(link: Link) -> Model {
     let mut model = at_address("");
     learn(&mut model, LessonAction::Open(link));
-    assert_eq!(model.page().lesson().unwrap().error, None);
+    assert_eq!(model.page().lesson().unwrap().error(), None);
     model
 }
 
@@ -109,7 +109,7 @@ pub fn round(model: &Model) -> &Round {
 /// Gives a yes or no, and then the right value if one is asked for.
 pub fn answer(model: &mut Model, answer: bool) {
     practise(model, PracticeAction::Answer(answer));
-    if let Some(question) = round(model).shown.as_ref().unwrap().value {
+    if let Some(question) = round(model).shown().unwrap().value {
         practise(model, PracticeAction::Value(question.after));
     }
 }
@@ -120,19 +120,19 @@ pub fn show_each_kind_of_case() -> Vec<Rc<Replayed>> {
     let firsts = Topic::ALL.map(|topic| BANK.cases().iter().find(|case| case.topic == topic).unwrap());
     let show = |number| {
         update(&mut model, Input::Arrive(format!("#case={number}"), None));
-        round(&model).shown.clone().unwrap()
+        round(&model).shown().cloned().unwrap()
     };
     firsts.into_iter().flat_map(|case| [case.number, case.twin_number()]).map(show).collect()
 }
 
 pub fn show_case(number: u32) -> Rc<Replayed> {
-    round(&open_practice(&format!("#case={number}"))).shown.clone().unwrap()
+    round(&open_practice(&format!("#case={number}"))).shown().cloned().unwrap()
 }
 
 /// Answers a case wrongly, and goes to the stop of its story that tells of the mistake.
 pub fn open_at_mistake(number: u32) -> Model {
     let mut model = open_practice(&format!("#case={number}"));
-    let wrong = !round(&model).shown.as_ref().unwrap().right_answer();
+    let wrong = !round(&model).shown().unwrap().right_answer();
     answer(&mut model, wrong);
     update(&mut model, Input::ReducedMotion(true));
     practise(&mut model, PracticeAction::Watch);

@@ -105,8 +105,8 @@ impl App {
         classes.extend(slide.map(view::slide::frame_classes));
         if let Some(open) = page.lesson() {
             classes.extend(choose_classes(&[
-                ("has-feedback", matches!(open.at.answer, AnswerState::Told(..))),
-                ("is-challenge", open.lesson.is_none() && open.sheet.is_some()),
+                ("has-feedback", matches!(open.at().answer, AnswerState::Told(..))),
+                ("is-challenge", open.lesson().is_none() && open.sheet().is_some()),
                 ("folds-logs", lessons::subject::folds_logs(open)),
                 ("about-data", subject.has_data),
                 ("quiz", open.is_asking()),

@@ -32,7 +32,7 @@ const BANK_ADDRESS: &str = "./cases.txt";
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(round: &Rc<Round>, page: &Page, send: &Callback<Msg>) -> Html {
     let course = &page.visitor.course;
-    let content = match (&course.bank, round.asked().zip(round.shown.as_ref())) {
+    let content = match (course.bank(), round.asked().zip(round.shown())) {
         (LoadState::Not | LoadState::Coming, _) => {
             html! { <div class="case-side"><p class="loading">{ phrase!("decide.loading").text() }</p></div> }
         }
@@ -50,7 +50,7 @@ pub(crate) fn view(round: &Rc<Round>, page: &Page, send: &Callback<Msg>) -> Html
         ),
         (LoadState::Here(bank), None) => unknown(round, bank, send),
     };
-    let needs_bank = matches!(course.bank, LoadState::Not);
+    let needs_bank = matches!(course.bank(), LoadState::Not);
     html! { <Screen round={round.clone()} {needs_bank} send={send.clone()}>{ content }</Screen> }
 }
 
@@ -72,10 +72,10 @@ fn Screen(Props { round, needs_bank, children, send }: &Props) -> Html {
             spawn_local(fetch_bank(send));
         }
     });
-    use_effect_with((round.state.clone(), *needs_bank, is_styled), |_| {
+    use_effect_with((round.state().clone(), *needs_bank, is_styled), |_| {
         focus_heading(".decide h2[tabindex]");
     });
-    let number = round.shown.as_ref().map(|shown| shown.case.number.to_string());
+    let number = round.shown().map(|shown| shown.case.number.to_string());
     // The key replaces the buttons, so that a key that is held down doesn't answer the next case too.
     let key = format!("{number:?} {:?}", round.asked().map(|asked| (asked.disclosure, asked.awaits_value())));
     html! {
@@ -120,17 +120,17 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, page: &Page, send: &Callb
     let is_revealed = asked.disclosure != Disclosure::Hidden;
     html! {
         <>
-            { cards::view(shown, is_revealed, round.compared.as_deref()) }
+            { cards::view(shown, is_revealed, round.compared().map(|it| &**it)) }
             if let Some((open, given)) = shown.value.zip(asked.given).filter(|_| !is_revealed) {
                 { value::question(open, &words::name_answer(&shown.case, given.answer), send) }
             } else if !is_revealed {
                 { question(shown, page.surface.asks_class(), send) }
-            } else if round.state.shows_twin {
+            } else if round.state().shows_twin {
                 { twin(round, page, shown, send) }
             } else if let Some((missed, said)) = shown.value.zip(asked.given.filter(|it| it.is_right).and_then(|it| it.wrong_value)) {
                 { value_verdict(round, page, shown, (missed, said), send) }
             } else {
-                { verdict(round, page, asked, shown, !page.visitor.course.is_own_course, send) }
+                { verdict(round, page, asked, shown, !page.visitor.course.is_own_course(), send) }
             }
         </>
     }
@@ -219,7 +219,7 @@ fn twin(round: &Round, page: &Page, shown: &Replayed, send: &Callback<Msg>) -> H
         <div class="case-side">
             { heading(&phrase!("decide.here", act = words::describe_answer(&shown.case, shown.right_answer()))) }
             { deciding_check(shown, send) }
-            { for round.compared.as_deref().map(compared_check) }
+            { for round.compared().map(|it| compared_check(it)) }
             <p class="aside">{ phrase!("decide.marked").text() }</p>
             <div class="case-buttons">
                 { press(&phrase!("decide.twin.back"), false, PracticeAction::SwitchTwin, send) }{ next(round, page, true, send) }
@@ -240,10 +240,10 @@ fn compared_check(asked: &Replayed) -> Html {
 }
 
 fn next(round: &Round, page: &Page, is_primary: bool, send: &Callback<Msg>) -> Html {
-    let label = match round.source {
+    let label = match *round.source() {
         _ if page.lecture.is_on() => phrase!("playlist.next"),
         Source::Single(_) => phrase!("decide.start"),
-        _ if round.state.is_reopened => phrase!("decide.to_result"),
+        _ if round.state().is_reopened => phrase!("decide.to_result"),
         _ => phrase!("dock.next"),
     };
     press(&label, is_primary, PracticeAction::Next, send)

@@ -117,12 +117,12 @@ pub(crate) fn OpenLesson(
     OpenLessonProps { lesson: props, action_buttons, is_presented, has_frame, rules_off }: &OpenLessonProps,
 ) -> Html {
     let Props { lesson_state, send, .. } = props;
-    let at = &lesson_state.at;
+    let at = lesson_state.at();
     let is_told = !at.away
         && (matches!(at.answer, AnswerState::Told(..))
             || at.reached.is_some()
             || at.outlook.dead_end.is_some());
-    use_effect_with((lesson_state.link.clone(), lesson_state.is_staged()), |_| {
+    use_effect_with((lesson_state.link().clone(), lesson_state.is_staged()), |_| {
         focus_heading(".lesson h2[tabindex]");
     });
     use_effect_with((is_told, at.hints, at.solution, props.aside.clone()), |news| {
@@ -130,9 +130,9 @@ pub(crate) fn OpenLesson(
             reveal_feedback();
         }
     });
-    let text = match &lesson_state.error {
+    let text = match lesson_state.error() {
         Some(why) => error_view(props, why),
-        None if lesson_state.lesson.is_none() && lesson_state.sheet.is_none() => {
+        None if lesson_state.lesson().is_none() && lesson_state.sheet().is_none() => {
             html! { <p class="lesson-text loading">{ phrase!("lesson.loading_lesson").text() }</p> }
         }
         None if *is_presented => slide::view(props, is_told, *has_frame, rules_off.as_deref()),
@@ -157,7 +157,7 @@ pub(crate) fn origin(course: &Course, drafts: Option<&LessonPreview>, send: &Cal
 /// Draws the open step. With `is_told`, the exercise is over, and a wide guide shows the feedback in place of the text.
 fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
     let Props { lesson_state, send, .. } = props;
-    let at = &lesson_state.at;
+    let at = lesson_state.at();
     let (exercise, feedback) = match (lesson_state.step().map(|step| &step.part), lesson_state.task()) {
         _ if at.away => (Some(experiment(props, action_buttons)), Html::default()),
         (_, Some(task)) => (Some(task::view(task, props, action_buttons)), task::feedback(task, props)),
@@ -170,7 +170,7 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
         ),
         (Some(Part::Read | Part::Do(_)) | None, _) => (None, Html::default()),
     };
-    let key = lesson_state.link.fragment();
+    let key = lesson_state.link().fragment();
     let has_question = !at.away && matches!(lesson_state.step().map(|step| &step.part), Some(Part::Ask(_)));
     let class = classes!(
         "slots",
@@ -191,7 +191,7 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
                     <h3>{ phrase!("plan.summary").text() }</h3>
                     { plan_summary(lesson_state) }
                 }
-                if lesson_state.lesson.is_some() { { puzzles::invitation(lesson_state) } }
+                if lesson_state.lesson().is_some() { { puzzles::invitation(lesson_state) } }
             </div>
         </div></>
     }
@@ -208,12 +208,12 @@ fn close_up_button(server: ServerId, send: &Callback<Msg>) -> Html {
 }
 
 fn text_of_step(lesson_state: &LessonState) -> Html {
-    let (Some(lesson), Some(step)) = (&lesson_state.lesson, lesson_state.step()) else {
+    let (Some(lesson), Some(step)) = (lesson_state.lesson(), lesson_state.step()) else {
         return Html::default();
     };
     html! {
         <>
-            if lesson_state.at.step == 0 && !lesson_state.is_review && !lesson_state.is_in_lecture {
+            if lesson_state.at().step == 0 && !lesson_state.is_review() && !lesson_state.is_in_lecture() {
                 <p class="question">{ &lesson.question }</p>
                 { prose(&lesson.intro) }
                 if lesson.for_builders && lesson.intro.is_empty() { <p class="over">{ phrase!("lesson.lesson_people").text() }</p> }
@@ -226,8 +226,8 @@ fn text_of_step(lesson_state: &LessonState) -> Html {
 
 fn text_of_challenge(lesson_state: &LessonState) -> Html {
     html! {
-        if let Some(sheet) = &lesson_state.sheet {
-            if lesson_state.lesson.is_some() { <h3>{ &sheet.challenge.title }</h3> } else { <h2 tabindex="-1">{ &sheet.challenge.title }</h2> }
+        if let Some(sheet) = lesson_state.sheet() {
+            if lesson_state.lesson().is_some() { <h3>{ &sheet.challenge.title }</h3> } else { <h2 tabindex="-1">{ &sheet.challenge.title }</h2> }
             { prose(&sheet.html) }
         }
     }

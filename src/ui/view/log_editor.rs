@@ -43,7 +43,7 @@ pub(super) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     let edit = send.reform(|action: LogEditorAction| action.into());
     let table = log_editor::puzzle_table(&editor);
     // A puzzle may have gaps and unknown logs, from which no run can start.
-    let puzzle = page.puzzles().map(Rc::as_ref).map(|open| &open.mode);
+    let puzzle = page.puzzles().map(Rc::as_ref).map(|open| open.mode());
     let (error, notes) = match puzzle {
         Some(Mode::Own { error, solution, .. }) => (error, &solution.table.notes),
         Some(Mode::Practice { .. }) | None => (&editor.error, &editor.logs.table.notes),

@@ -53,7 +53,7 @@ impl Props {
 
     /// Returns all answers, if they are shown at once.
     fn all_answers(&self) -> Option<&[Answer]> {
-        let Mode::Own { answers, .. } = &self.puzzles.mode else { return None };
+        let Mode::Own { answers, .. } = self.puzzles.mode() else { return None };
         stops::shows_all_answers(&self.puzzles, self.is_presented, self.locks).then_some(answers)
     }
 
@@ -61,12 +61,12 @@ impl Props {
     fn revealed_answer(&self) -> Option<&Answer> {
         self.puzzles
             .answer()
-            .filter(|_| self.puzzles.progress != Disclosure::Hidden && !self.locks.has(Lock::Solutions))
+            .filter(|_| self.puzzles.progress() != Disclosure::Hidden && !self.locks.has(Lock::Solutions))
     }
 
     /// Returns why the typed table can't be read. The stored answers then belong to an earlier table, and would mislead.
     fn error(&self) -> Option<&str> {
-        if let Mode::Own { error, .. } = &self.puzzles.mode { error.as_deref() } else { None }
+        if let Mode::Own { error, .. } = self.puzzles.mode() { error.as_deref() } else { None }
     }
 }
 
@@ -83,7 +83,7 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
     let props = Props::of(puzzles, page, send);
     // Watching a run closes a lesson's aside, but the misconception stays with its guess.
     let feedback =
-        if let Mode::Practice { feedback, .. } = &puzzles.mode { feedback.as_deref() } else { None };
+        if let Mode::Practice { feedback, .. } = puzzles.mode() { feedback.as_deref() } else { None };
     let mix_up = feedback.and_then(|it| it.misconception).map(|name| ("misconceptions", name.into()));
     let aside = aside::view(mix_up.as_ref(), &page.visitor.course, send);
     let cards = match (props.error(), props.all_answers()) {
@@ -91,7 +91,7 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
         (None, Some(answers)) => cards::all_answers(&puzzles.solution().table, answers, send),
         (None, None) => cards::one_question(&props, props.revealed_answer(), &aside),
     };
-    let class = classes!("puzzles", "puzzle-cards", puzzles.unsolved.is_some().then_some("searching"));
+    let class = classes!("puzzles", "puzzle-cards", puzzles.unsolved().is_some().then_some("searching"));
     let text = html! { <div {class}>{ cards }<p class="quiet" data-quiet="">{ phrase!("puzzle.assumptions").text() }</p></div> };
     narrate(stops::of_puzzles(puzzles, props.all_answers().is_some()), text, send)
 }
@@ -99,9 +99,10 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
 /// Draws the links to a round and to the puzzles, at the end of a lesson that prepares for them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn invitation(lesson_state: &LessonState) -> Html {
-    let is_at_end =
-        |lesson: &&Rc<Lesson>| lesson_state.at.step + 1 == lesson.steps.len() && !lesson_state.is_in_lecture;
-    let Some(lesson) = lesson_state.lesson.as_ref().filter(is_at_end) else { return Html::default() };
+    let is_at_end = |lesson: &&Rc<Lesson>| {
+        lesson_state.at().step + 1 == lesson.steps.len() && !lesson_state.is_in_lecture()
+    };
+    let Some(lesson) = lesson_state.lesson().filter(is_at_end) else { return Html::default() };
     html! {
         <>
             { skills::invitation(&lesson.id) }
@@ -146,7 +147,7 @@ pub(crate) fn use_stylesheet() -> (Html, bool) {
 #[component]
 fn PuzzleScreen(props: &Props) -> Html {
     let (stylesheet, is_styled) = use_stylesheet();
-    let number = if let Mode::Practice { number, .. } = props.puzzles.mode { Some(number) } else { None };
+    let number = if let Mode::Practice { number, .. } = *props.puzzles.mode() { Some(number) } else { None };
     use_effect_with(number, |number| {
         if let Some(number) = number {
             storage::set(NUMBER_KEY, &number.to_string());
@@ -159,7 +160,7 @@ fn PuzzleScreen(props: &Props) -> Html {
     }
     let own = own.borrow().clone();
     let send = props.send.clone();
-    use_effect_with(props.puzzles.unsolved.clone(), move |table| {
+    use_effect_with(props.puzzles.unsolved().cloned(), move |table| {
         let search = table.clone().map(|table| solve_in_slices(table, send));
         move || drop(search)
     });
@@ -188,7 +189,7 @@ fn solve_in_slices(table: Table, send: Callback<Msg>) -> Interval {
 
 fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
     let Props { puzzles, locks, .. } = props;
-    let is_searching = puzzles.unsolved.is_some();
+    let is_searching = puzzles.unsolved().is_some();
     let (heading, table) = match (props.error(), marked_table(props)) {
         (Some(_), _) => (phrase!("puzzle.unread").text(), Html::default()),
         (None, (_, table)) if is_searching => (phrase!("puzzle.searching").text(), table),
@@ -223,8 +224,8 @@ fn marked_table(props: &Props) -> (&str, Html) {
         let marks = Answer { remarks, ..answers[0].clone() };
         return (&answers[0].verdict, table::view(&solution.table, Some(&marks), solution.safety.as_ref()));
     }
-    let question = match &props.puzzles.mode {
-        Mode::Own { .. } => Question::ALL[props.puzzles.question],
+    let question = match props.puzzles.mode() {
+        Mode::Own { .. } => Question::ALL[props.puzzles.question()],
         Mode::Practice { puzzle, .. } => puzzle.question,
     };
     let answer = props.revealed_answer();

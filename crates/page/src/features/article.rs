@@ -53,7 +53,7 @@ pub(crate) fn find_unused_page_key(page: &RunPage, direction: Direction) -> Opti
         _ if !page.surface.passes_on_input() || story::find_way_back(page).is_some() => return None,
         (Direction::Onward, Some(lesson_state)) => (steps::has_more(lesson_state), "PageDown"),
         (Direction::Back, Some(lesson)) => {
-            (lesson.at.step > 0 || page.lecture_position().is_some_and(|position| position > 0), "PageUp")
+            (lesson.at().step > 0 || page.lecture_position().is_some_and(|position| position > 0), "PageUp")
         }
         (Direction::Onward, None) => (notes::find(page.run, direction).is_some(), "PageDown"),
         (Direction::Back, None) => (notes::find(page.run, direction).is_some(), "PageUp"),

@@ -40,7 +40,7 @@ impl Round {
     /// Draws the cases if that is still to do, and replays the case to show. Does nothing until the bank has loaded.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn sync(&mut self, course: &Course) {
-        let LoadState::Here(bank) = &course.bank else { return };
+        let LoadState::Here(bank) = course.bank() else { return };
         if self.state.cases.is_empty() {
             let numbers = match self.source {
                 Source::Own(skill) => bank.own_round(&course.practice().mastery, skill, self.seed),
@@ -62,6 +62,12 @@ impl Round {
         if self.shown.as_ref().map(|shown| &shown.case) != case {
             self.shown = case.and_then(replay).map(Rc::new);
         }
+    }
+
+    /// Goes on from where a bookmark has left the round.
+    pub(crate) fn restore(&mut self, state: RoundState, course: &Course) {
+        self.state = state;
+        self.sync(course);
     }
 
     /// Marks the yes or no, and returns the mark; `None` if no case waits for one.

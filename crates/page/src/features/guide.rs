@@ -249,7 +249,7 @@ pub fn shows_headline(page: &RunPage) -> bool {
     }
     // Before a task's first action, the latest event is only a leftover of its set-up.
     let is_untouched = page.lesson().is_some_and(|lesson| {
-        lesson.is_staged() && lesson.task().is_some() && lesson.at.shown && lesson.at.actions == 0
+        lesson.is_staged() && lesson.task().is_some() && lesson.at().shown && lesson.at().actions == 0
     });
     // With a rule off, the headline can say little, so it describes the events while the run plays.
     let is_expert = (page.lesson().is_some() && !is_untouched)

@@ -72,8 +72,8 @@ fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState
     }
     // Until the answer, the close-up would show an earlier decision, or give the answer away. After the answer, a learner
     // opens it, and a slide has a stop for it.
-    let is_optional =
-        lesson.is_some_and(|it| it.offered_close_up().is_some() && it.at.explanation != Explanation::CloseUp);
+    let is_optional = lesson
+        .is_some_and(|it| it.offered_close_up().is_some() && it.at().explanation != Explanation::CloseUp);
     let is_closed = is_optional && screen.tool() != Some(Tool::Inside);
     if matches!(view, Some(View::Inside(_))) && (lesson.is_some_and(LessonState::is_asking) || is_closed) {
         view = Some(View::Ring);

@@ -38,7 +38,7 @@ pub fn reopen(run: &mut Run, cx: &mut Context, text: Option<String>) {
 
 /// Returns what the editor shows: the typed table of the open log puzzle, or else its own copy of the run's logs.
 pub fn current(page: &Page) -> Option<Rc<LogEditor>> {
-    let Some(Mode::Own { text, .. }) = page.puzzles().map(|open| &open.mode) else {
+    let Some(Mode::Own { text, .. }) = page.puzzles().map(|open| open.mode()) else {
         return page.run()?.stage.log_editor.clone();
     };
     let mut editor = LogEditor::default();

@@ -112,8 +112,9 @@ pub fn find_fragment(page: &RunPage) -> Option<String> {
             page.is_prepared().then(|| Source::Single(*number).fragment() + "&watch")
         }
         Role::Lesson(lesson) => {
-            let is_built_in = page.services.drafts.is_none() && lesson.puzzle.is_none() && !lesson.is_review;
-            (is_built_in && !lesson.at.away && lesson.at.actions == 0).then(|| lesson.link.fragment())
+            let is_built_in =
+                page.services.drafts.is_none() && lesson.puzzle().is_none() && !lesson.is_review();
+            (is_built_in && !lesson.at().away && lesson.at().actions == 0).then(|| lesson.link().fragment())
         }
         Role::Story(Story::Situation(_) | Story::Solution | Story::Demo) | Role::FreePlay | Role::Live => {
             None

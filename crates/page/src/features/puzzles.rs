@@ -219,8 +219,7 @@ fn watch(open: &mut Puzzles, cx: &mut Context, run: Run, first_step: usize) {
         steps: chapters.into_iter().enumerate().map(step).collect(),
     };
     let step = first_step.min(lesson.steps.len() - 1);
-    let lesson =
-        LessonState { puzzle: Some(Rc::new(watched)), ..LessonState::at_step(Rc::new(lesson), step) };
+    let lesson = LessonState::of_puzzle(watched, lesson, step);
     cx.request(Request::Open(Activity::Loading(Rc::new(lesson))));
 }
 

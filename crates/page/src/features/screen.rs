@@ -40,9 +40,9 @@ impl<'a> Page<'a> {
         };
         let tool = match self.activity {
             ActivityRef::Run(..) => self.screen.tool(),
-            ActivityRef::Puzzle(open) => {
-                (matches!(open.mode, Mode::Own { .. }) && !self.surface.asks_class()).then_some(Tool::Editor)
-            }
+            ActivityRef::Puzzle(open) => (matches!(open.mode(), Mode::Own { .. })
+                && !self.surface.asks_class())
+            .then_some(Tool::Editor),
             ActivityRef::Loading(_) | ActivityRef::Connecting | ActivityRef::Practice(_) => None,
         };
         Layout {
@@ -92,8 +92,8 @@ impl<'a> Page<'a> {
     /// a lesson or challenge that isn't for beginners, or in a story that asks for them.
     pub fn has_paper_words(&self) -> bool {
         let is_for_experts = |open: &Rc<LessonState>| {
-            let is_first_challenge = open.lesson.is_none()
-                && open.sheet.as_ref().is_some_and(|overlay| overlay.challenge.level == 1);
+            let is_first_challenge =
+                open.lesson().is_none() && open.sheet().is_some_and(|overlay| overlay.challenge.level == 1);
             !is_first_challenge && !open.is_lesson_for_beginners()
         };
         let is_chosen_by_lesson =

@@ -152,7 +152,7 @@ fn choose_for_step(
     let has_data = named.has_data && !has_labels && !is_data_empty(cluster, page.is_asking());
     let is_in_caption = !is_moving && points_at_logs(pointing);
     // Logs that hold only the leaders' empty entries say nothing about a step.
-    let is_in_script = lesson.at.shows_logs && has_commands(page.run);
+    let is_in_script = lesson.at().shows_logs && has_commands(page.run);
     let are_different = summarize_logs(cluster) == LogSummary::Different;
     let yields_to_data =
         has_data && (pointing.asks_for(Detail::Data) || !are_different || has_read(page.run));

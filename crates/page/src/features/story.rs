@@ -103,7 +103,9 @@ fn only_repeats(run: &Run) -> bool {
 /// Returns the time at which the visitor left a story or a lesson's step; `None` unless they are in a "what if".
 pub(crate) fn find_way_back(page: &RunPage) -> Option<Time> {
     match page.role {
-        Role::Lesson(lesson) => lesson.at.away.then(|| lesson.at.left_at.map_or(Time(0), |(time, _)| time)),
+        Role::Lesson(lesson) => {
+            lesson.at().away.then(|| lesson.at().left_at.map_or(Time(0), |(time, _)| time))
+        }
         Role::FreePlay | Role::Story(_) | Role::Live => notes::find_what_if(page).map(|(_, time)| time),
     }
 }

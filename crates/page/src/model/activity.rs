@@ -115,7 +115,7 @@ impl Role {
 
     /// Returns whether the learner has taken over the run of a lesson's step.
     pub fn is_away(&self) -> bool {
-        self.lesson().is_some_and(|lesson| lesson.at.away)
+        self.lesson().is_some_and(|lesson| lesson.at().away)
     }
 
     /// Returns whether a lesson's question is open, whose answer the page must not give away.

@@ -94,11 +94,7 @@ impl<'a> Page<'a> {
 
     /// Returns the open log puzzle, also while one of its runs is being watched.
     pub fn puzzles(&self) -> Option<&'a Rc<Puzzles>> {
-        if let ActivityRef::Puzzle(open) = self.activity {
-            Some(open)
-        } else {
-            self.lesson()?.puzzle.as_ref()
-        }
+        if let ActivityRef::Puzzle(open) = self.activity { Some(open) } else { self.lesson()?.puzzle() }
     }
 
     pub fn practice(&self) -> Option<&'a Rc<Round>> {

@@ -20,6 +20,7 @@ use crate::features::history::scrubbing;
 use crate::features::inspector::selection::{select, select_next, select_nth};
 use crate::features::lessons;
 use crate::features::lessons::course::{loading, review, students};
+use crate::features::lessons::state::LessonState;
 use crate::features::lessons::state::{HandInAction, LoadState};
 use crate::features::log_editor;
 use crate::features::puzzles;
@@ -125,7 +126,7 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
                 // A solution that is still playing belongs in the file.
                 model.with_run(lessons::attempt::keep_open);
             }
-            let homework = model.page().lesson().map(|lesson| lesson.homework.clone());
+            let homework = model.page().lesson().map(|lesson| lesson.homework().clone());
             model.with_course(|course, cx| students::update(course, cx, homework.as_ref(), action));
         }
         Action::Marks(action) => shell::lessons::update_marks(model, action),
@@ -318,10 +319,10 @@ fn update_page(model: &mut Model, action: PageAction) {
         PageAction::Blank => model.place.screen.is_blank ^= true,
         PageAction::OpenNotes => model.effects.push(Effect::OpenNotes),
         PageAction::SwitchProse => {
-            model.place.activity.lesson_mut().into_iter().for_each(|open| open.at.is_prose_switched ^= true)
+            model.place.activity.lesson_mut().into_iter().for_each(LessonState::switch_prose)
         }
         PageAction::UnfoldLogs => {
-            model.place.activity.lesson_mut().into_iter().for_each(|open| open.at.shows_logs = true)
+            model.place.activity.lesson_mut().into_iter().for_each(LessonState::unfold_logs)
         }
         PageAction::ChangeTheme => preferences::change_theme(visitor, surface, effects),
         PageAction::SetPreferences(chosen) => preferences::apply(visitor, chosen, effects),
@@ -339,9 +340,9 @@ fn update_page(model: &mut Model, action: PageAction) {
 
 /// Runs `handle`, which may load the list of lessons or the glossary. If either has changed, rebuilds the open palette.
 pub(super) fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
-    let (index, glossary) = (model.visitor.course.index.clone(), model.visitor.course.glossary.clone());
+    let (index, glossary) = (model.visitor.course.index().clone(), model.visitor.course.glossary().clone());
     handle(model);
-    if model.visitor.course.index != index || model.visitor.course.glossary != glossary {
+    if *model.visitor.course.index() != index || *model.visitor.course.glossary() != glossary {
         shell::palette::rebuild(model);
     }
 }

@@ -96,7 +96,7 @@ pub(crate) fn show_preview(model: &mut Model, report: Option<&str>) {
         Verdict::Rendered(only_lesson) => {
             let only_lesson = only_lesson.filter(|_| model.visit.is_waiting_for(LateWork::Drafts));
             reload(model);
-            let open = model.page().lesson().map(|lesson| &lesson.link);
+            let open = model.page().lesson().map(|lesson| lesson.link());
             let is_closed =
                 |id: &String| open.is_none_or(|open| open.file != *id && open.to_challenge().is_none());
             if let Some(id) = only_lesson.filter(is_closed) {

@@ -16,7 +16,7 @@ use crate::shell::model::Model;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_table(model: &mut Model, mode: Mode) {
     let new = puzzles::start(mode);
-    let has_error = matches!(new.mode, Mode::Own { error: Some(_), .. });
+    let has_error = matches!(new.mode(), Mode::Own { error: Some(_), .. });
     if !has_error && model.page().puzzles().is_some_and(|open| open.fragment() == new.fragment()) {
         lessons::leave(model);
         model.place.screen.dialog = None;
@@ -28,7 +28,7 @@ pub(crate) fn open_table(model: &mut Model, mode: Mode) {
 /// Opens a round or a case, unless it is open already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_round(model: &mut Model, source: Source) {
-    if model.page().practice().is_some_and(|open| open.source == source && !open.is_over()) {
+    if model.page().practice().is_some_and(|open| *open.source() == source && !open.is_over()) {
         model.place.screen.dialog = None;
     } else {
         model.open(be_a_server::start(source, model.visit.next_place(), &model.visitor.course));

@@ -68,7 +68,7 @@ pub(crate) fn go(model: &mut Model, destination: Option<Destination>) {
     // From step to step, the loaded lesson stays. All else begins afresh, even a case or a puzzle that is open already.
     match target {
         Target::Lesson { link, .. } => {
-            let stays = model.page().lesson().is_some_and(|lesson| lesson.is_in_lecture)
+            let stays = model.page().lesson().is_some_and(|lesson| lesson.is_in_lecture())
                 && model.place.lecture.plan() == arrival.cursor.plan;
             if stays || model.open(Activity::Loading(Rc::new(LessonState::new(link.clone())))) {
                 arrive(model, arrival, previous);
@@ -121,7 +121,7 @@ pub fn sync(model: &mut Model) {
     }
     let page = model.page();
     let is_loading = page.lesson().is_some_and(|lesson| steps::pending_file(lesson).is_some())
-        || page.practice().is_some_and(|round| round.shown.is_none());
+        || page.practice().is_some_and(|round| round.shown().is_none());
     let is_recorded = matches!(page.role(), Some(Role::FreePlay | Role::Story(_)));
     let recorded_until = page.run().filter(|_| is_recorded).map(|run| run.timeline.latest());
     if !is_loading && let Some(direction) = model.place.lecture.enter(recorded_until) {

@@ -60,16 +60,14 @@ pub fn update(model: &mut Model, action: LessonAction) {
 pub fn open(model: &mut Model, link: Link, homework: Option<Homework>) {
     let begins_homework = homework.as_ref().is_some_and(|homework| !homework.challenges.is_empty());
     let open = model.page().lesson();
-    let homework = homework.or_else(|| Some(open?.homework.clone())).unwrap_or_default();
+    let homework = homework.or_else(|| Some(open?.homework().clone())).unwrap_or_default();
     let is_open = open.is_some_and(|lesson| {
-        !lesson.is_review
-            && lesson.link.file == link.file
-            && (model.surface.is_presenting || !lesson.is_in_lecture)
-            && lesson.homework == homework
+        !lesson.is_review()
+            && lesson.link().file == link.file
+            && (model.surface.is_presenting || !lesson.is_in_lecture())
+            && *lesson.homework() == homework
     });
-    if is_open
-        || model.open(Activity::Loading(Rc::new(LessonState { homework, ..LessonState::new(link.clone()) })))
-    {
+    if is_open || model.open(Activity::Loading(Rc::new(LessonState::in_homework(link.clone(), homework)))) {
         model.with_lesson(|lesson, run, cx| steps::go_on_to(lesson, run, cx, link));
         if begins_homework {
             model.place.lecture.set_cursor(None);

@@ -36,10 +36,8 @@ impl Model {
                 && take(&mut run.guide.writes_example)
                 && self.surface.uses_storage();
         }
-        if self.visitor.course.review_state.is_daily_unsaved {
-            let review_state = &mut Rc::make_mut(&mut self.visitor.course).review_state;
-            review_state.is_daily_unsaved = false;
-            outgoing.daily_challenge = Some(review_state.daily.clone().unwrap_or_default());
+        if self.visitor.course.review_state().is_daily_unsaved {
+            outgoing.daily_challenge = Some(Rc::make_mut(&mut self.visitor.course).save_daily());
         }
         outgoing
     }

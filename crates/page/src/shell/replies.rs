@@ -81,9 +81,9 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::LectureStatus(status) => model.place.lecture.set_status(status),
         Reply::Copied(is_done)
             if let Some(open) =
-                model.place.activity.lesson_mut().filter(|open| open.at.copy_status == Some("")) =>
+                model.place.activity.lesson_mut().filter(|open| open.at().copy_status == Some("")) =>
         {
-            open.at.copy_status = Some(dialog::describe_copy(is_done))
+            open.set_copy_status(dialog::describe_copy(is_done))
         }
         Reply::Copied(is_done) => dialog::report_copy(&mut model.place.screen.sharing, is_done),
         Reply::ReleaseFound(address) => {

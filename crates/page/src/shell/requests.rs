@@ -130,7 +130,7 @@ impl Model {
             let was_loading = activity.begin_lesson(cx);
             if let Activity::Run(run, Role::Lesson(lesson)) = activity {
                 handle(lesson, run, cx);
-                if was_loading && (lesson.error.is_some() || !lesson.is_loaded()) {
+                if was_loading && (lesson.error().is_some() || !lesson.is_loaded()) {
                     *activity = Activity::Loading(lesson.clone());
                 }
             }
@@ -184,13 +184,7 @@ fn carry_out_one(model: &mut Model, request: Request) {
             }
         }
         Request::FetchIndex => model.with_course(loading::request_index),
-        Request::KeepAttempt(key, run) => {
-            let attempts = &mut Rc::make_mut(&mut model.visitor.course).attempts;
-            match run {
-                Some(run) => attempts.insert(key, run),
-                None => attempts.remove(&key),
-            };
-        }
+        Request::KeepAttempt(key, run) => Rc::make_mut(&mut model.visitor.course).keep_attempt(key, run),
         Request::ResumeAttempt => model.with_run(attempt::resume),
         Request::Record(achievement) => {
             Rc::make_mut(&mut model.visitor.course).record(achievement);

@@ -31,7 +31,7 @@ impl Model {
         if memory.is_some_and(|memory| reload::restore(&mut model, memory)) {
             address::accept(&mut model, &input.fragment);
         } else {
-            let is_first_visit = input.runs.is_empty() && !model.visitor.course.review_state.is_returning;
+            let is_first_visit = input.runs.is_empty() && !model.visitor.course.review_state().is_returning;
             model.with_run(|run, _, _| {
                 run.guide.idle_time = input.fragment.is_empty().then_some(0.0);
                 run.guide.writes_example = is_first_visit && !input.has_seen_example;
@@ -57,7 +57,6 @@ impl Model {
         if model.surface.uses_storage() && (memory.is_some() || !model.visitor.saved_runs.all.is_empty()) {
             model.request_storage(Request::Refresh);
         }
-        Rc::make_mut(&mut model.visitor.course).review_state.daily = input.daily_challenge;
         model.with_run(|run, role, cx| {
             input.close_up.into_iter().for_each(|server| run.step_inside(cx.screen).open(server));
             origins::warn(run, &mut cx.screen.notice, cx.effects);
@@ -80,7 +79,11 @@ impl Model {
     fn blank(first_place: PlaceId, input: &StartupInput) -> Model {
         let visitor = Visitor {
             preferences: input.preferences,
-            course: Rc::new(Course { student_id: input.student, ..Course::new(&input.progress) }),
+            course: Rc::new(Course::of_student(
+                input.student,
+                &input.progress,
+                input.daily_challenge.clone(),
+            )),
             saved_runs: SavedRuns { all: input.runs.clone() },
             input_history: InputHistory { lines: input.history.clone() },
             wants_paper_words: input.wants_paper_words,

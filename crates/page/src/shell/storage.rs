@@ -24,7 +24,7 @@ use crate::words::language::phrase;
 /// Runs a side effect. One that doesn't concern the storage does nothing.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> Vec<Msg> {
-    let student_id = model.visitor.course.student_id;
+    let student_id = model.visitor.course.student_id();
     let mut access = Access::new(storage, model);
     match effect {
         Effect::FetchRun(name) => {

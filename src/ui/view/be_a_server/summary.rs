@@ -10,7 +10,7 @@ use crate::words::language::phrase;
 
 /// Draws the end of a round. A class has no mastery to show.
 pub(super) fn view(round: &Round, bank: &Bank, mastery: Option<&Mastery>, send: &Callback<Msg>) -> Html {
-    let cases = &round.state.cases;
+    let cases = &round.state().cases;
     let given = || cases.iter().filter_map(|asked| asked.given);
     let title = match given().count() {
         0 => phrase!("decide.over"),

@@ -11,7 +11,7 @@ use crate::words::language::phrase;
 /// Draws the open entry, if any.
 pub fn view(open: Option<&(&'static str, String)>, course: &Course, send: &Callback<Msg>) -> Html {
     let Some((list, name)) = open else { return html! {} };
-    let words = if *list == "glossary" { &course.glossary } else { &course.misconceptions };
+    let words = if *list == "glossary" { course.glossary() } else { course.misconceptions() };
     let (title, text) = match words {
         LoadState::Here(words) => match words.get(name) {
             Some((title, text)) => (title.as_str(), prose(text)),

@@ -11,34 +11,34 @@ use crate::words::language::phrase;
 /// Draws the banner above draft lessons.
 pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
     let leave = send.reform(|_: MouseEvent| LeaveAction::Drafts.into());
-    if drafts.received_link.is_some() {
+    if drafts.received_link().is_some() {
         return html! {
             <section class="drafts" aria-label={phrase!("course.origin").text()}>
                 <p class="row"><b>{ phrase!("course.lesson_isnt").text() }</b>
                     <button class="btn plain" onclick={leave}>{ phrase!("course.close").text() }</button></p>
-                if let Some(why) = &drafts.error { <p role="alert">{ phrase!("course.unreadable", why = why.as_str()).to_string() }</p> }
+                if let Some(why) = drafts.error() { <p role="alert">{ phrase!("course.unreadable", why = why.as_str()).to_string() }</p> }
             </section>
         };
     }
     html! {
         <section class="drafts" aria-label="Preview">
-            <p class="row"><b>{ format!("Preview of {}", drafts.name) }</b><span role="status">{ status_text(drafts) }</span>
+            <p class="row"><b>{ format!("Preview of {}", drafts.name()) }</b><span role="status">{ status_text(drafts) }</span>
                 <button class="btn plain" onclick={leave}>{ "Back to the course" }</button></p>
             <p>{ "It isn't part of Raftarium. To hand a lesson out, open it and press Share." }</p>
-            if !drafts.faults.is_empty() { <ol>{ for drafts.faults.iter().map(fault) }</ol> }
+            if !drafts.faults().is_empty() { <ol>{ for drafts.faults().iter().map(fault) }</ol> }
         </section>
     }
 }
 
 /// Says whose lessons these are, on a site that has its own.
 pub(crate) fn own_course_line(course: &Course) -> Html {
-    html! { if course.is_own_course { <p class="drafts">{ phrase!("course.these_lessons").text() }</p> } }
+    html! { if course.is_own_course() { <p class="drafts">{ phrase!("course.these_lessons").text() }</p> } }
 }
 
 fn status_text(drafts: &LessonPreview) -> String {
-    match (&drafts.error, drafts.faults.len()) {
+    match (drafts.error(), drafts.faults().len()) {
         (Some(why), _) => phrase!("course.unreadable", why = why.as_str()).to_string(),
-        (None, 0) if drafts.files.is_empty() => "Checking …".into(),
+        (None, 0) if drafts.files().is_empty() => "Checking …".into(),
         (None, 0) => "✓ Nothing is wrong. It is read again whenever you save.".into(),
         (None, 1) => "1 fault. It is read again whenever you save.".into(),
         (None, faults) => format!("{faults} faults. It is read again whenever you save."),

@@ -90,17 +90,18 @@ pub(super) fn hand_in(props: &Props) -> Html {
 fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
     let report = send.clone();
     use_effect_with((), move |()| report.emit(Input::HomeworkShown(draw_random_number()).into()));
-    let homework = &lesson_state.homework;
+    let homework = lesson_state.homework();
     let solved = count_solved(homework, course);
-    let is_solved = lesson_state.link.to_challenge().is_some_and(|id| course.progress.solution(id).is_some());
+    let is_solved =
+        lesson_state.link().to_challenge().is_some_and(|id| course.progress().solution(id).is_some());
     // Folding it again would hide the field from the student who has just taken over.
     let was_solved = use_mut_ref(|| false);
     *was_solved.borrow_mut() |= is_solved;
     let is_open = *was_solved.borrow();
     let field = use_node_ref();
     let name_field = field.clone();
-    let latest_student = use_mut_ref(|| course.student_id);
-    use_effect_with(course.student_id, move |id| {
+    let latest_student = use_mut_ref(|| course.student_id());
+    use_effect_with(course.student_id(), move |id| {
         let is_new_student = latest_student.replace(*id) != *id;
         if let Some(field) = name_field.cast::<HtmlInputElement>().filter(|_| is_new_student) {
             // This cannot fail, because the element is focusable.

@@ -22,7 +22,7 @@ pub(crate) fn view(
     page: &Page,
     send: &Callback<Msg>,
 ) -> Html {
-    match &page.visitor.course.index {
+    match page.visitor.course.index() {
         LoadState::Here(index) => html! { <div class="lesson-list">{ draw(index, page, send) }</div> },
         LoadState::Failed(why) => html! {
             <div class="lesson-text" role="alert">
@@ -42,7 +42,7 @@ pub(crate) fn lessons(index: &Index, page: &Page, send: &Callback<Msg>) -> Html 
         <>
             { review::offers(&page.visitor.course, send) }
             <p>{ phrase!("course.each_lesson").text() }</p>
-            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &page.visitor.course.progress)) }</ol>
+            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, page.visitor.course.progress())) }</ol>
             { students::view(&page.visitor.course, send) }
             { backup::view(&page.screen.backup_status, send) }
             <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>
@@ -51,7 +51,7 @@ pub(crate) fn lessons(index: &Index, page: &Page, send: &Callback<Msg>) -> Html 
 }
 
 pub(crate) fn challenges(index: &Index, page: &Page, _: &Callback<Msg>) -> Html {
-    let progress = &page.visitor.course.progress;
+    let progress = page.visitor.course.progress();
     let solved = index.challenges.iter().filter(|listed| progress.solution(&listed.id).is_some()).count();
     html! {
         <>
@@ -70,7 +70,7 @@ pub(crate) fn teaching(index: &Index, page: &Page, send: &Callback<Msg>) -> Html
             </p>
             { for PLANS.iter().filter(|_| has_plans(index)).map(|(minutes, _)| plan(*minutes, send)) }
             // A link can't name the challenges of a draft, which are only in this browser.
-            if page.visitor.course.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={page.screen.shows_homework_form} /> }
+            if !page.visitor.course.has_drafts() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={page.screen.shows_homework_form} /> }
             { drafts::open_folder_section() }
         </>
     }

@@ -66,7 +66,7 @@ fn list_pieces(page: &RunPage, names_rules_off: bool) -> Vec<Piece> {
     }
     pieces
         .extend(options::list(lesson_state, &page.run.timeline.frame().cluster).into_iter().map(name_option));
-    let opening = match (lesson_state.at.begins_new_run && !lesson_state.at.away, pieces.is_empty()) {
+    let opening = match (lesson_state.at().begins_new_run && !lesson_state.at().away, pieces.is_empty()) {
         (true, true) => Piece::Words(phrase!("lesson.options.new_run").to_string()),
         (true, false) => Piece::Words(phrase!("lesson.options.in_new_run").to_string()),
         (false, false) => Piece::Label(phrase!("lesson.options").to_string()),

@@ -67,9 +67,9 @@ fn rounds(mastery: &Mastery, send: &Callback<Msg>) -> Html {
 
 fn missed(course: &Course, send: &Callback<Msg>) -> Html {
     let questions = course.list_missed();
-    let lessons = &course.review_state.lessons;
+    let lessons = &course.review_state().lessons;
     // Imported progress may name a lesson that this course lacks.
-    let is_listed = |id: &String| match &course.index {
+    let is_listed = |id: &String| match course.index() {
         LoadState::Here(index) => index.lessons.iter().any(|listed| listed.id == *id),
         LoadState::Not | LoadState::Coming | LoadState::Failed(_) => true,
     };

@@ -27,7 +27,8 @@ pub(super) fn DateReporter(props: &CalendarProps) -> Html {
 
 /// Draws two offers. Both appear together, so that neither moves when the other has loaded.
 pub(super) fn offers(course: &Course, send: &Callback<Msg>) -> Html {
-    let is_loaded = course.review_state.candidates.is_empty() && matches!(course.index, LoadState::Here(_));
+    let is_loaded =
+        course.review_state().candidates.is_empty() && matches!(course.index(), LoadState::Here(_));
     let offers = [review_offer(course).or_else(|| next_step(course)), daily_offer(course)];
     let draw = |Offer { label, topic, text, msg }| {
         let press = send.reform(move |_: MouseEvent| msg.clone().into());
@@ -49,7 +50,7 @@ struct Offer {
 }
 
 fn review_offer(course: &Course) -> Option<Offer> {
-    let review = course.review_state.review.as_ref()?;
+    let review = course.review_state().review.as_ref()?;
     Some(Offer {
         label: phrase!("course.missed_one").text(),
         topic: Some(review.lesson.title.clone()),
@@ -66,9 +67,9 @@ pub(super) fn draw_question(review: &Review) -> Html {
 
 /// Offers the step at which the learner left the course.
 fn next_step(course: &Course) -> Option<Offer> {
-    let LoadState::Here(index) = &course.index else { return None };
-    let (lesson, step) = index.step_to_continue(&course.progress)?;
-    let label = if !course.progress.has_begun_course() {
+    let LoadState::Here(index) = course.index() else { return None };
+    let (lesson, step) = index.step_to_continue(course.progress())?;
+    let label = if !course.progress().has_begun_course() {
         phrase!("course.start_here").text()
     } else {
         phrase!("course.continue_course").text()
@@ -83,9 +84,9 @@ fn next_step(course: &Course) -> Option<Offer> {
 
 fn daily_offer(course: &Course) -> Option<Offer> {
     let daily = course.daily_challenge()?;
-    let LoadState::Here(index) = &course.index else { return None };
+    let LoadState::Here(index) = course.index() else { return None };
     let lesson = index.lessons.iter().find(|lesson| daily.lesson.as_ref() == Some(&lesson.id));
-    let label = match (course.progress.solution(&daily.id), daily.breaks_rule) {
+    let label = match (course.progress().solution(&daily.id), daily.breaks_rule) {
         (Some(_), true) => phrase!("course.todays_rule").text(),
         (None, true) => phrase!("course.todays_rule_break").text(),
         (Some(_), false) => phrase!("course.todays_challenge_solved").text(),

@@ -17,7 +17,7 @@ use crate::words::language::{phrase, scenario_text};
 /// Draws the open step. With `is_told`, its exercise is over. With `has_footer`, a conclusion leaves its remark to the footer.
 pub(super) fn view(props: &Props, is_told: bool, has_footer: bool, rules_off: Option<&str>) -> Html {
     let Props { lesson_state, send, .. } = props;
-    let at = &lesson_state.at;
+    let at = lesson_state.at();
     let exercise = match (lesson_state.step().map(|step| &step.part), lesson_state.task()) {
         _ if at.away => None,
         _ if slide::shows_summary(lesson_state) => Some(plan_summary(lesson_state)),
@@ -51,7 +51,7 @@ pub(super) fn view(props: &Props, is_told: bool, has_footer: bool, rules_off: Op
         && !at.away
         && !slide::shows_reason(lesson_state)
         && matches!(lesson_state.step().map(|step| &step.part), Some(Part::Ask(ask)) if ask.by == AnswerMethod::Choice);
-    let key = lesson_state.link.fragment();
+    let key = lesson_state.link().fragment();
     html! {
         <><div {key} class={classes!("slots", "slide", has_options.then_some("has-answers"), is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
             { frame::title(title, rules_off, switch) }
@@ -69,12 +69,12 @@ pub(super) fn view(props: &Props, is_told: bool, has_footer: bool, rules_off: Op
 /// Draws the question with its options. An answer that is no option, such as a number, replaces its field.
 fn question(asked: &Ask, Props { lesson_state, send, .. }: &Props) -> Html {
     let has_options = matches!(asked.by, AnswerMethod::Choice | AnswerMethod::Server);
-    if has_options || !matches!(lesson_state.at.answer, AnswerState::Told(..)) {
-        return ask::view(asked, &lesson_state.at, send);
+    if has_options || !matches!(lesson_state.at().answer, AnswerState::Told(..)) {
+        return ask::view(asked, lesson_state.at(), send);
     }
     let is_right =
-        matches!(&lesson_state.at.answer, AnswerState::Told(Some(chosen), happened) if happened[*chosen]);
-    let mistake = ask::quote_answer(asked, &lesson_state.at).filter(|_| !is_right);
+        matches!(&lesson_state.at().answer, AnswerState::Told(Some(chosen), happened) if happened[*chosen]);
+    let mistake = ask::quote_answer(asked, lesson_state.at()).filter(|_| !is_right);
     html! {
         <>
             <div class="asked">{ prose(&asked.html) }</div>
@@ -86,7 +86,7 @@ fn question(asked: &Ask, Props { lesson_state, send, .. }: &Props) -> Html {
 
 /// Draws the goal, with its slider if it has one. Once it is reached, its conclusion takes its place.
 fn goal(task: &Task, Props { lesson_state, send, .. }: &Props, has_footer: bool) -> Html {
-    let at = &lesson_state.at;
+    let at = lesson_state.at();
     if let Some(((sentences, _), whole)) = slide::split_conclusion(lesson_state).zip(task.then.as_deref()) {
         let conclusion = if has_footer { sentences } else { whole };
         return prose(&format!("<p class=\"outcome conclusion\">✓ {conclusion}</p>"));

@@ -14,10 +14,10 @@ pub(super) fn view(course: &Course, send: &Callback<Msg>) -> Html {
     let switch =
         |label: String, id| button("btn quiet", &label, HandInAction::SwitchStudent(id).into(), send);
     html! {
-        if course.has_work() || !course.other_students.is_empty() {
+        if course.has_work() || !course.other_students().is_empty() {
             <p class="row students">
                 if course.has_work() { { switch(phrase!("students.afresh").to_string(), None) } }
-                { for course.other_students.iter().map(|student| switch(describe(student), Some(student.id))) }
+                { for course.other_students().iter().map(|student| switch(describe(student), Some(student.id))) }
             </p>
         }
     }

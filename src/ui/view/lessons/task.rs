@@ -26,8 +26,8 @@ use crate::words::language::{Phrase, phrase};
 /// Draws the goal, and under it the controls that the learner needs.
 pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
     let Props { lesson_state, send, .. } = props;
-    let at = &lesson_state.at;
-    let challenge = lesson_state.sheet.as_ref().map(|sheet| &sheet.challenge);
+    let at = lesson_state.at();
+    let challenge = lesson_state.sheet().map(|sheet| &sheet.challenge);
     html! {
         <>
             <div class="asked">
@@ -54,13 +54,13 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
 
 /// Says what still happens by itself. A challenge stays paused after an action, and a lesson's own task doesn't.
 fn describe_stopped_clock(lesson_state: &LessonState) -> Phrase {
-    if lesson_state.sheet.is_some() { phrase!("task.clock_off.by_hand") } else { phrase!("task.clock_off") }
+    if lesson_state.sheet().is_some() { phrase!("task.clock_off.by_hand") } else { phrase!("task.clock_off") }
 }
 
 /// Draws the solution and the hints that were asked for, newest first, and how far the learner has come.
 pub(super) fn feedback(task: &Task, props: &Props) -> Html {
-    let at = &props.lesson_state.at;
-    let challenge = props.lesson_state.sheet.as_ref().map(|sheet| &sheet.challenge);
+    let at = props.lesson_state.at();
+    let challenge = props.lesson_state.sheet().map(|sheet| &sheet.challenge);
     let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
     let earlier = challenge.map(|challenge| earlier_solution(challenge, props));
     let verdict = html! { <>{ verdict(task, challenge, props) }{ for earlier }{ homework::hand_in(props) }{ next_challenge(props) }</> };
@@ -79,11 +79,11 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
 /// Draws the way to another challenge, once a lesson's challenge is solved.
 fn next_challenge(props: &Props) -> Html {
     let lesson_state = &props.lesson_state;
-    let is_solved = matches!(lesson_state.at.reached, Some(Ok(_)));
+    let is_solved = matches!(lesson_state.at().reached, Some(Ok(_)));
     let Some(next) = props
         .course
         .next_challenge(lesson_state)
-        .filter(|_| is_solved && lesson_state.lesson.is_some() && !lesson_state.is_in_lecture)
+        .filter(|_| is_solved && lesson_state.lesson().is_some() && !lesson_state.is_in_lecture())
     else {
         return html! {};
     };
@@ -108,13 +108,13 @@ fn run_buttons(task: &Task, Props { lesson_state, send, .. }: &Props) -> Html {
     let waits = lines.iter().any(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
     let sets = task.dial.is_none() && lines.iter().any(|line| matches!(line, Line::Act(Statement::Set(_))));
     let delivery = delivery_statements(task);
-    let deliver_all = label_delivery(phrase!("task.deliver_all"), lesson_state.at.outlook.has_slow_writes);
+    let deliver_all = label_delivery(phrase!("task.deliver_all"), lesson_state.at().outlook.has_slow_writes);
     let open_settings = send.reform(|_: MouseEvent| ToolAction::OpenSection(Section::AllSettings).into());
     html! {
         <>
             if sets { <button class="btn" onclick={open_settings}>{ phrase!("rail.settings").text() }</button> }
             if !delivery.is_empty() { { statement_button(&deliver_all, &delivery, send) } }
-            if waits && (!acts || lesson_state.sheet.is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonAction::Wait) } }
+            if waits && (!acts || lesson_state.sheet().is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonAction::Wait) } }
         </>
     }
 }
@@ -171,7 +171,7 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
 /// Draws whether the goal was reached and, if so, the task's explanation.
 fn verdict(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
     let Props { lesson_state, send, .. } = props;
-    let at = &lesson_state.at;
+    let at = lesson_state.at();
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {
         (None, _) => {
@@ -198,7 +198,7 @@ fn verdict(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
 
 /// Draws the best solution so far, unless this attempt has earned a code.
 fn earlier_solution(challenge: &Challenge, props: &Props) -> Html {
-    let Some((actions, code)) = props.lesson_state.earlier_solution(&props.course.progress) else {
+    let Some((actions, code)) = props.lesson_state.earlier_solution(props.course.progress()) else {
         return Html::default();
     };
     html! {
@@ -217,7 +217,7 @@ fn result_code(code: &str, Props { lesson_state, send, .. }: &Props) -> Html {
             <p class="row">
                 { button(send, "", phrase!("task.copy_code").text(), LessonAction::CopyCode) }
                 { button(send, "", phrase!("task.copy_link").text(), LessonAction::CopyResultLink) }
-                <span role="status">{ lesson_state.at.copy_status.unwrap_or_default() }</span>
+                <span role="status">{ lesson_state.at().copy_status.unwrap_or_default() }</span>
             </p>
         }
     }

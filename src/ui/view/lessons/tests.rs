@@ -60,6 +60,6 @@ fn the_cross_quotes_the_answer_to_every_kind_of_question() {
     ] {
         let model = play(lesson, step, Some(answer));
         let Part::Ask(question) = &model.open_lesson().step().unwrap().part else { panic!("{step}") };
-        assert_eq!(ask::quote_answer(question, &model.open_lesson().at).as_deref(), expected, "{step}");
+        assert_eq!(ask::quote_answer(question, model.open_lesson().at()).as_deref(), expected, "{step}");
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>, misconception
     let later = |number: u32, by: usize| format!("{PUZZLE_FRAGMENT}={}", number.saturating_add(by as u32));
     let reveal =
         button("btn", phrase!("puzzle.reveal").text(), Action::Puzzle(PuzzleAction::Answer(None)), send);
-    let inside = match (&puzzles.mode, answer) {
+    let inside = match (puzzles.mode(), answer) {
         (mode, _) if locks.has(Lock::Solutions) => html! {
             <>
                 <p>{ phrase!("puzzle.locked").text() }</p>

@@ -52,7 +52,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let client = page
         .lesson()
         .and_then(|lesson| lesson.task())
-        .map(|_| page.lesson().and_then(|lesson| lesson.at.outlook.client).unwrap_or(ClientId(1)));
+        .map(|_| page.lesson().and_then(|lesson| lesson.at().outlook.client).unwrap_or(ClientId(1)));
     let targets = queue::target(&page.run.stage, &page.run.timeline.frame().cluster)
         .zip(queue::other_target(&page.run.stage, &page.run.timeline.frame().cluster))
         .filter(|_| page.lesson().is_none() && !page.visitor.runs_lines_exactly);

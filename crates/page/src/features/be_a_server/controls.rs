@@ -86,10 +86,10 @@ fn add_to_progress(round: &Round, cx: &mut Context, given: Given, counts_answer:
 /// Handles a clicker. Going on reveals the answer, then plays the mistake, and then asks the next case.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn turn(round: &mut Round, cx: &mut Context, direction: Direction) {
-    if matches!(cx.visitor.course.bank, LoadState::Failed(_)) {
+    if matches!(cx.visitor.course.bank(), LoadState::Failed(_)) {
         cx.pass_on(direction);
     }
-    if !matches!(cx.visitor.course.bank, LoadState::Here(_)) {
+    if !matches!(cx.visitor.course.bank(), LoadState::Here(_)) {
         return;
     }
     let is_hidden = round.shown.is_some() && !round.is_revealed();
@@ -183,7 +183,7 @@ fn introduce_other_run(own: &Case, other: &Case) -> Option<Phrase> {
 }
 
 fn open_mistake(cx: &mut Context, case: &Case) {
-    let LoadState::Here(bank) = &cx.visitor.course.bank else { return };
+    let LoadState::Here(bank) = cx.visitor.course.bank() else { return };
     let story = tell_mistake(case, bank)
         .and_then(|end| Some((Player::open(end.recording().clone()).ok()?, end.now())));
     let Some((player, end)) = story else {

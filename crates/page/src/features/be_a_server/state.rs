@@ -83,14 +83,14 @@ impl Source {
 /// The open round, or the open single case.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Round {
-    pub source: Source,
+    pub(super) source: Source,
     /// The seed of a learner's own round.
-    pub seed: u64,
-    pub state: RoundState,
+    pub(super) seed: u64,
+    pub(super) state: RoundState,
     /// The case on the screen; `None` until the bank has loaded, after the last case, and if there is no such case.
-    pub shown: Option<Rc<Replayed>>,
+    pub(super) shown: Option<Rc<Replayed>>,
     /// The case that was asked, while its twin is on the screen.
-    pub compared: Option<Rc<Replayed>>,
+    pub(super) compared: Option<Rc<Replayed>>,
 }
 
 /// How far a round has come.
@@ -174,6 +174,22 @@ impl Round {
             (Source::Own(_) | Source::Rule(_), Some(asked)) => Source::Single(asked.number).fragment(),
             (source, _) => source.fragment(),
         }
+    }
+
+    pub fn source(&self) -> &Source {
+        &self.source
+    }
+
+    pub fn state(&self) -> &RoundState {
+        &self.state
+    }
+
+    pub fn shown(&self) -> Option<&Rc<Replayed>> {
+        self.shown.as_ref()
+    }
+
+    pub fn compared(&self) -> Option<&Rc<Replayed>> {
+        self.compared.as_ref()
     }
 }
 

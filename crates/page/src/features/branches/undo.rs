@@ -151,7 +151,7 @@ pub fn undo(run: &mut Run, role: &Role, cx: &mut Context) {
         return cx.request(Request::Storage(pending::Request::RestoreRun));
     }
     let Some(state) = run.branches.undo_stack.pop() else {
-        let played = role.lesson().filter(|lesson| lesson.at.solution == SolutionState::Played);
+        let played = role.lesson().filter(|lesson| lesson.at().solution == SolutionState::Played);
         if played.is_some_and(|lesson| cx.visitor.course.offers_attempt(lesson)) {
             cx.request(Request::Act(LessonAction::ResumeAttempt.into()));
         } else if cx.visit.undo_target(role.is_own()).is_some() {

@@ -261,27 +261,27 @@ pub fn of_script(script: &ScriptRunner, is_running: bool) -> Stops<Action> {
 
 /// Returns whether all answers are shown at once: for a typed table, unless it is presented or locked.
 pub fn shows_all_answers(puzzles: &Puzzles, is_presented: bool, locks: Locks) -> bool {
-    matches!(puzzles.mode, Mode::Own { .. }) && !is_presented && !locks.has(Lock::Solutions)
+    matches!(puzzles.mode(), Mode::Own { .. }) && !is_presented && !locks.has(Lock::Solutions)
 }
 
 /// Returns the title of a round of *Be a server*, and its position. Its buttons are part of the case.
 fn of_round(round: &Round) -> Stops<Action> {
     let mut stops = untitled(Action::Leave(LeaveAction::Course));
     stops.title = phrase!("decide.title").to_string();
-    let count = round.state.cases.len();
-    stops.position = (count > 1 && !round.is_over()).then_some((round.state.position + 1, count));
+    let count = round.state().cases.len();
+    stops.position = (count > 1 && !round.is_over()).then_some((round.state().position + 1, count));
     stops
 }
 
 /// Returns the controls of the log puzzles. With `shows_all_answers`, there are no questions to go through.
 pub fn of_puzzles(puzzles: &Puzzles, shows_all_answers: bool) -> Stops<Action> {
     let mut stops = untitled(Action::Leave(LeaveAction::Course));
-    stops.is_unfinished = puzzles.progress == Disclosure::Hidden;
-    match &puzzles.mode {
+    stops.is_unfinished = puzzles.progress() == Disclosure::Hidden;
+    match puzzles.mode() {
         Mode::Practice { number, .. } => stops.title = phrase!("puzzle.number", n = *number).to_string(),
         Mode::Own { answers, .. } => {
             stops.title = phrase!("puzzle.own").to_string();
-            stops.position = (!shows_all_answers).then_some((puzzles.question + 1, answers.len()));
+            stops.position = (!shows_all_answers).then_some((puzzles.question() + 1, answers.len()));
             stops.back = stops.back.only_if(!shows_all_answers);
             stops.next = stops.next.only_if(!shows_all_answers);
         }

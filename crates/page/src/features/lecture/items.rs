@@ -68,7 +68,7 @@ fn name_target(page: &Page, target: Target) -> Option<String> {
         Target::Lesson { link, .. } => titles.get(&link.fragment()).cloned(),
         Target::Round(Source::Single(number)) => {
             let is_unknown =
-                matches!(&page.visitor.course.bank, LoadState::Here(bank) if bank.get(number).is_none());
+                matches!(page.visitor.course.bank(), LoadState::Here(bank) if bank.get(number).is_none());
             (!is_unknown).then(|| phrase!("lecture.case", n = number).to_string())
         }
         Target::Puzzle(number) => number.map(|number| phrase!("puzzle.number", n = number).to_string()),
@@ -106,11 +106,11 @@ pub fn find_shown(page: &Page) -> Option<Item> {
 fn find_open(page: &Page) -> Option<Item> {
     let address = match page.activity {
         ActivityRef::Puzzle(puzzles) => puzzles.fragment(),
-        ActivityRef::Practice(round) => Source::Single(round.shown.as_ref()?.case.number).fragment(),
-        ActivityRef::Loading(lesson) | ActivityRef::Run(_, Role::Lesson(lesson)) => match &lesson.puzzle {
+        ActivityRef::Practice(round) => Source::Single(round.shown()?.case.number).fragment(),
+        ActivityRef::Loading(lesson) | ActivityRef::Run(_, Role::Lesson(lesson)) => match lesson.puzzle() {
             Some(puzzles) => puzzles.fragment(),
             // The steps of a draft are only in this browser.
-            None => page.services.drafts.is_none().then(|| lesson.link.fragment())?,
+            None => page.services.drafts.is_none().then(|| lesson.link().fragment())?,
         },
         ActivityRef::Run(run, Role::FreePlay | Role::Story(Story::Demo)) => {
             return autosave::needs_saving(page).then(|| Item::of_run(&run.name));

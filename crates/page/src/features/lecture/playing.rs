@@ -148,7 +148,7 @@ pub(crate) fn find_reached(page: &Page) -> Option<Cursor> {
 pub(crate) fn inform_lesson(activity: &mut Activity, cx: &mut Context) {
     let (Activity::Run(_, Role::Lesson(lesson)) | Activity::Loading(lesson)) = activity else { return };
     let own = &cx.visitor.lecture;
-    let is_item = cx.lecture.is_on() && lesson.puzzle.is_none();
+    let is_item = cx.lecture.is_on() && lesson.puzzle().is_none();
     let ends_plan =
         cx.lecture.plan().is_some() && cx.lecture.position(own) == Some(cx.lecture.list(own).len() - 1);
     steps::set_place_in_lecture(lesson, is_item, ends_plan);

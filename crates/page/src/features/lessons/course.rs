@@ -20,24 +20,24 @@ use std::rc::Rc;
 /// What the page knows about the course, whichever activity is open.
 #[derive(Clone, Debug, Default)]
 pub struct Course {
-    pub index: LoadState<Index>,
-    pub glossary: LoadState<Definitions>,
-    pub misconceptions: LoadState<Definitions>,
-    pub progress: Progress,
+    pub(super) index: LoadState<Index>,
+    pub(super) glossary: LoadState<Definitions>,
+    pub(super) misconceptions: LoadState<Definitions>,
+    pub(super) progress: Progress,
     /// `None` until a homework's page has been shown.
-    pub student: Option<Rc<Student>>,
+    pub(super) student: Option<Rc<Student>>,
     /// The student whose progress and identities these are.
-    pub student_id: StudentId,
-    pub other_students: Vec<OtherStudent>,
+    pub(super) student_id: StudentId,
+    pub(super) other_students: Vec<OtherStudent>,
     /// The saved run of each attempt that was left in this tab.
-    pub attempts: BTreeMap<AttemptKey, Rc<str>>,
-    pub review_state: ReviewState,
+    pub(super) attempts: BTreeMap<AttemptKey, Rc<str>>,
+    pub(super) review_state: ReviewState,
     /// Whether this site has its owner's lessons in place of the course.
-    pub is_own_course: bool,
+    pub(super) is_own_course: bool,
     /// The progress in the course, while other lessons are open. Their names may be the same as ours.
-    pub course_progress: Option<Progress>,
+    pub(super) course_progress: Option<Progress>,
     /// The cases of *Be a server*.
-    pub bank: LoadState<Bank>,
+    pub(super) bank: LoadState<Bank>,
 }
 
 /// The student who made an attempt, whether its task is from a lesson that isn't ours, and the task's address.
@@ -120,6 +120,13 @@ impl Course {
         let _ = course.progress.take(progress);
         course.review_state.is_returning = !course.progress.is_empty();
         course.review_state.candidates = course.progress.missed().cloned().collect();
+        course
+    }
+
+    /// Like [`Course::new`], for this student, and with the daily challenge that an earlier visit has chosen.
+    pub(crate) fn of_student(student_id: StudentId, progress: &str, daily: Option<String>) -> Course {
+        let mut course = Course { student_id, ..Course::new(progress) };
+        course.review_state.daily = daily;
         course
     }
 
@@ -232,5 +239,72 @@ impl Course {
 
     pub(crate) fn end_drafts(&mut self) {
         self.progress = self.course_progress.take().unwrap_or_default();
+    }
+
+    pub fn index(&self) -> &LoadState<Index> {
+        &self.index
+    }
+
+    pub fn glossary(&self) -> &LoadState<Definitions> {
+        &self.glossary
+    }
+
+    pub fn misconceptions(&self) -> &LoadState<Definitions> {
+        &self.misconceptions
+    }
+
+    pub fn progress(&self) -> &Progress {
+        &self.progress
+    }
+
+    pub fn student(&self) -> Option<&Rc<Student>> {
+        self.student.as_ref()
+    }
+
+    pub fn student_id(&self) -> StudentId {
+        self.student_id
+    }
+
+    pub fn other_students(&self) -> &[OtherStudent] {
+        &self.other_students
+    }
+
+    pub fn attempts(&self) -> &BTreeMap<AttemptKey, Rc<str>> {
+        &self.attempts
+    }
+
+    pub fn review_state(&self) -> &ReviewState {
+        &self.review_state
+    }
+
+    pub fn is_own_course(&self) -> bool {
+        self.is_own_course
+    }
+
+    pub fn bank(&self) -> &LoadState<Bank> {
+        &self.bank
+    }
+
+    /// Keeps the saved run of an attempt at a task, or with `None` forgets it.
+    pub(crate) fn keep_attempt(&mut self, key: AttemptKey, run: Option<Rc<str>>) {
+        match run {
+            Some(run) => self.attempts.insert(key, run),
+            None => self.attempts.remove(&key),
+        };
+    }
+
+    pub(crate) fn set_other_students(&mut self, others: Vec<OtherStudent>) {
+        self.other_students = others;
+    }
+
+    /// Returns the daily challenge as it is stored, and counts it as saved.
+    pub(crate) fn save_daily(&mut self) -> String {
+        self.review_state.is_daily_unsaved = false;
+        self.review_state.daily.clone().unwrap_or_default()
+    }
+
+    /// Returns whether other lessons are open in place of the course.
+    pub fn has_drafts(&self) -> bool {
+        self.course_progress.is_some()
     }
 }

@@ -16,19 +16,19 @@ use crate::words::language::phrase;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonPreview {
     /// The folder's name.
-    pub name: String,
+    pub(super) name: String,
     /// The file, line and message of each fault.
-    pub faults: Vec<(String, u64, String)>,
+    pub(super) faults: Vec<(String, u64, String)>,
     /// Why it cannot be read at all.
-    pub error: Option<String>,
+    pub(super) error: Option<String>,
     /// The files that `lesson build` would write, by name.
-    pub files: BTreeMap<String, String>,
+    pub(super) files: BTreeMap<String, String>,
     /// The source files, by path.
-    pub texts: BTreeMap<String, String>,
+    pub(super) texts: BTreeMap<String, String>,
     /// The fragment that holds a lesson that was handed out, without its speaker's notes; `None` for an author's folder.
-    pub received_link: Option<String>,
+    pub(super) received_link: Option<String>,
     /// That fragment with the notes, which a reload opens.
-    pub whole_link: String,
+    pub(super) whole_link: String,
 }
 
 /// What the worker has made of the drafts.
@@ -131,5 +131,29 @@ impl LessonPreview {
             parcel::encode(&prepared).map(|fragment| link.append_to(&fragment)),
             Included::found_in(&texts),
         ))
+    }
+
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    pub fn faults(&self) -> &[(String, u64, String)] {
+        &self.faults
+    }
+
+    pub fn error(&self) -> Option<&String> {
+        self.error.as_ref()
+    }
+
+    pub fn files(&self) -> &BTreeMap<String, String> {
+        &self.files
+    }
+
+    pub fn received_link(&self) -> Option<&String> {
+        self.received_link.as_ref()
+    }
+
+    pub fn whole_link(&self) -> &str {
+        &self.whole_link
     }
 }

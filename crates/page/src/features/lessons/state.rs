@@ -18,26 +18,26 @@ use crate::sim::statement::Statement;
 #[derive(Clone, Debug)]
 pub struct LessonState {
     /// What is open or loading.
-    pub link: Link,
+    pub(super) link: Link,
     /// The log puzzle whose answer this lesson shows; `None` for a lesson of the course.
-    pub puzzle: Option<Rc<Puzzles>>,
+    pub(super) puzzle: Option<Rc<Puzzles>>,
     /// The lesson, if one is open.
-    pub lesson: Option<Rc<Lesson>>,
+    pub(super) lesson: Option<Rc<Lesson>>,
     /// The open challenge, alone or as a lesson's step.
-    pub sheet: Option<Rc<Sheet>>,
+    pub(super) sheet: Option<Rc<Sheet>>,
     /// Why the lesson or step can't be shown.
-    pub error: Option<String>,
-    pub at: StepState,
+    pub(super) error: Option<String>,
+    pub(super) at: StepState,
     /// Whether the open lesson is only there to ask a missed question again.
-    pub is_review: bool,
+    pub(super) is_review: bool,
     /// The number that chooses the servers' names in a review.
-    pub review_variant: u32,
+    pub(super) review_variant: u32,
     /// Whether the open step or challenge is an item of a lecture, so that *Next* leads to the next item.
-    pub is_in_lecture: bool,
+    pub(super) is_in_lecture: bool,
     /// Whether it is the last item of a plan.
-    pub ends_plan: bool,
+    pub(super) ends_plan: bool,
     /// The homework whose link was opened.
-    pub homework: Homework,
+    pub(super) homework: Homework,
 }
 
 /// What a student does to hand in their homework.
@@ -76,6 +76,16 @@ impl LessonState {
             at: StepState { step, ..StepState::default() },
             ..LessonState::new(link)
         }
+    }
+
+    /// Like [`LessonState::new`], as a part of this homework.
+    pub(crate) fn in_homework(link: Link, homework: Homework) -> LessonState {
+        LessonState { homework, ..LessonState::new(link) }
+    }
+
+    /// Creates the state of the run that shows a puzzle's answer.
+    pub(crate) fn of_puzzle(puzzle: Puzzles, lesson: Lesson, step: usize) -> LessonState {
+        LessonState { puzzle: Some(Rc::new(puzzle)), ..LessonState::at_step(Rc::new(lesson), step) }
     }
 
     /// Returns whether the lesson or the challenge has arrived.
@@ -229,6 +239,64 @@ impl LessonState {
 
     pub(crate) fn end_homework(&mut self) {
         self.homework.challenges.clear();
+    }
+
+    pub fn link(&self) -> &Link {
+        &self.link
+    }
+
+    pub fn puzzle(&self) -> Option<&Rc<Puzzles>> {
+        self.puzzle.as_ref()
+    }
+
+    pub fn lesson(&self) -> Option<&Rc<Lesson>> {
+        self.lesson.as_ref()
+    }
+
+    pub fn sheet(&self) -> Option<&Rc<Sheet>> {
+        self.sheet.as_ref()
+    }
+
+    pub fn error(&self) -> Option<&String> {
+        self.error.as_ref()
+    }
+
+    pub fn at(&self) -> &StepState {
+        &self.at
+    }
+
+    pub fn is_review(&self) -> bool {
+        self.is_review
+    }
+
+    pub fn is_in_lecture(&self) -> bool {
+        self.is_in_lecture
+    }
+
+    pub fn homework(&self) -> &Homework {
+        &self.homework
+    }
+
+    /// Records that the run is no longer the step's, once the lesson has loaded.
+    pub(crate) fn leave_step(&mut self) {
+        self.at.away |= self.is_loaded();
+    }
+
+    pub(crate) fn switch_prose(&mut self) {
+        self.at.is_prose_switched ^= true;
+    }
+
+    pub(crate) fn unfold_logs(&mut self) {
+        self.at.shows_logs = true;
+    }
+
+    pub(crate) fn set_copy_status(&mut self, status: &'static str) {
+        self.at.copy_status = Some(status);
+    }
+
+    #[cfg(test)]
+    pub(crate) fn set_lesson(&mut self, lesson: Lesson) {
+        self.lesson = Some(Rc::new(lesson));
     }
 }
 

@@ -11,16 +11,16 @@ pub const PUZZLE_FRAGMENT: &str = "#puzzle";
 /// The open table. It stays while one of its runs is watched as a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Puzzles {
-    pub mode: Mode,
+    pub(super) mode: Mode,
     /// A typed table whose search is still running. Until it ends, `mode` has the answers to the table before.
-    pub unsolved: Option<Table>,
+    pub(super) unsolved: Option<Table>,
     /// The question that is presented, and how far.
-    pub question: usize,
-    pub progress: Disclosure,
+    pub(super) question: usize,
+    pub(super) progress: Disclosure,
     /// The answer to a numbered puzzle; `None` until it is given, and if the solution was shown without a guess.
-    pub guess: Option<Guess>,
+    pub(super) guess: Option<Guess>,
     /// The run that is being watched; `None` while the table is shown.
-    pub watched: Option<Run>,
+    pub(super) watched: Option<Run>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -80,5 +80,21 @@ impl Puzzles {
             }
             Mode::Practice { number, .. } => format!("{PUZZLE_FRAGMENT}={number}"),
         }
+    }
+
+    pub fn mode(&self) -> &Mode {
+        &self.mode
+    }
+
+    pub fn unsolved(&self) -> Option<&Table> {
+        self.unsolved.as_ref()
+    }
+
+    pub fn question(&self) -> usize {
+        self.question
+    }
+
+    pub fn progress(&self) -> Disclosure {
+        self.progress
     }
 }

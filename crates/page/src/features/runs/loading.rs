@@ -87,6 +87,6 @@ pub fn load_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player
     run.replace(player, cx.screen);
     if let Role::Lesson(lesson) = role {
         run.timeline.begin_lesson();
-        Rc::make_mut(lesson).at.away |= lesson.is_loaded();
+        Rc::make_mut(lesson).leave_step();
     }
 }

@@ -10,7 +10,7 @@ use crate::words::language::phrase;
 /// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has
 /// loaded.
 pub(super) fn all(page: &Page) -> Vec<Item> {
-    let LoadState::Here(glossary) = &page.visitor.course.glossary else { return Vec::new() };
+    let LoadState::Here(glossary) = page.visitor.course.glossary() else { return Vec::new() };
     let item = |(title, html): &(String, String)| {
         let (name, text) = (phrase!("palette.glossary", word = title.clone()).to_string(), plain_text(html));
         let define = Action::Page(PageAction::Define(

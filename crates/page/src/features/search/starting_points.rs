@@ -91,7 +91,7 @@ pub fn all(page: &Page) -> Vec<Item> {
 }
 
 fn lessons(page: &Page) -> Vec<Item> {
-    let LoadState::Here(index) = &page.visitor.course.index else { return Vec::new() };
+    let LoadState::Here(index) = page.visitor.course.index() else { return Vec::new() };
     let item = |name: Phrase, link: Link| {
         Item::new(
             phrase!("message.lessons").text(),

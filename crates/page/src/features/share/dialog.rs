@@ -38,7 +38,7 @@ pub(crate) fn update(sharing: &mut Sharing, page: &Page, action: ShareAction) ->
         ShareAction::Copy => return Some(copy(sharing, None)),
         ShareAction::CopySnippet => return Some(copy(sharing, Some(SIZES[sharing.size]))),
         ShareAction::SaveLesson => {
-            let name = format!("{}.txt", page.lesson().map_or("lesson", |lesson| &lesson.link.file));
+            let name = format!("{}.txt", page.lesson().map_or("lesson", |lesson| &lesson.link().file));
             return Some(Effect::Download { name, text: sharing.fragment.clone() + "\n" });
         }
         ShareAction::SaveOpenBranch => {
@@ -81,10 +81,10 @@ fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> Effect {
 fn update_link(sharing: &mut Sharing, page: &Page) {
     sharing.other_branches = page.run().map_or(0, |run| run.branches.all.len().saturating_sub(1));
     let draft = page.services.drafts.as_ref().zip(page.lesson()).filter(|_| sharing.of_lesson);
-    let own = draft.and_then(|(drafts, lesson)| drafts.link_to_share(&lesson.link, sharing.included));
+    let own = draft.and_then(|(drafts, lesson)| drafts.link_to_share(lesson.link(), sharing.included));
     sharing.private = own.as_ref().map(|(_, private)| *private).unwrap_or_default();
     let own = own.map(|(link, _)| link);
-    let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link.fragment()));
+    let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link().fragment()));
     let lesson = page.puzzles().map(|puzzles| puzzles.fragment()).or(lesson);
     let lesson = page.practice().map(|round| round.fragment_to_share()).or(lesson);
     let lesson = page.lesson().and_then(|open| lessons::homework::fragment(open)).or(lesson);

@@ -81,7 +81,7 @@ fn of_step(page: &RunPage, lesson: &LessonState) -> Pointing {
 fn read_caption(page: &RunPage, lesson: &LessonState) -> String {
     let part = lesson.step().map(|step| &step.part);
     let has_exercise = lesson.task().is_some() || matches!(part, Some(Part::Ask(_)));
-    if let Some(cue) = lesson.at.remark.as_deref()
+    if let Some(cue) = lesson.at().remark.as_deref()
         && (show::is_under_way(page.run) || !has_exercise)
     {
         return scenario_text(cue).to_string();
@@ -89,7 +89,7 @@ fn read_caption(page: &RunPage, lesson: &LessonState) -> String {
     let html = match (part, lesson.task()) {
         _ if slide::shows_summary(lesson) => String::new(),
         (_, Some(task)) => {
-            let conclusion = task.then.as_ref().filter(|_| matches!(lesson.at.reached, Some(Ok(_))));
+            let conclusion = task.then.as_ref().filter(|_| matches!(lesson.at().reached, Some(Ok(_))));
             conclusion.unwrap_or(&task.html).clone()
         }
         _ if slide::shows_reason(lesson) => slide::write_reasons(lesson),
@@ -106,7 +106,7 @@ fn read_caption(page: &RunPage, lesson: &LessonState) -> String {
 }
 
 fn find_view(lesson: &LessonState) -> Option<&ViewBlock> {
-    match &lesson.sheet {
+    match lesson.sheet() {
         Some(sheet) => sheet.challenge.view.as_ref(),
         None => lesson.step()?.view.as_ref(),
     }
@@ -114,8 +114,8 @@ fn find_view(lesson: &LessonState) -> Option<&ViewBlock> {
 
 /// Returns the clients' names from the latest `view` block.
 fn list_client_names(lesson: &LessonState) -> &[(ClientId, String)] {
-    let steps = lesson.lesson.iter().filter(|_| lesson.sheet.is_none()).flat_map(|it| &it.steps);
-    let earlier = steps.take(lesson.at.step + 1).filter_map(|step| step.view.as_ref());
+    let steps = lesson.lesson().into_iter().filter(|_| lesson.sheet().is_none()).flat_map(|it| &it.steps);
+    let earlier = steps.take(lesson.at().step + 1).filter_map(|step| step.view.as_ref());
     let latest = earlier.chain(find_view(lesson)).last();
     latest.map_or(&[], |view| &view.clients)
 }

@@ -25,7 +25,7 @@ use crate::words::language::{Slot, phrase};
 pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
     match msg {
         StorageReport::Listed { runs, lecture, students, is_available } => {
-            if students.current != model.visitor.course.student_id {
+            if students.current != model.visitor.course.student_id() {
                 // Nothing of the earlier student's work stays on screen.
                 model.with_run(attempt::keep_open);
                 model.with_course(|course, cx| {
@@ -35,8 +35,8 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
                 model.with_run(attempt::hand_over);
                 finish(model, None);
             }
-            if students.others != model.visitor.course.other_students {
-                Rc::make_mut(&mut model.visitor.course).other_students = students.others;
+            if students.others != model.visitor.course.other_students() {
+                Rc::make_mut(&mut model.visitor.course).set_other_students(students.others);
             }
             model.visitor.saved_runs.all = runs;
             model.place.lecture.replace_items(&mut model.visitor.lecture, lecture);
@@ -44,7 +44,7 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
             if playing::needs_sync(&model.page()) {
                 shell::lecture::sync(model);
             }
-            let has_lesson = model.page().lesson().is_some_and(|open| open.lesson.is_some());
+            let has_lesson = model.page().lesson().is_some_and(|open| open.lesson().is_some());
             progress_file::adopt(&mut model.visitor.course, has_lesson, &students.progress);
             saving::give_up_taken_name(model);
             let error = model.page().with_run().and_then(|page| describe_error(&page, is_available));

@@ -200,18 +200,18 @@ fn describe(model: &Model) -> String {
         _ if let Some(both) = model.page().comparison_shown() => format!("{:?}", (both.at, both.view)),
         Some(Narrator::Notes) => stops::of_notes(&model.run_page()).1,
         Some(Narrator::Lesson) => {
-            let at = &model.open_lesson().at;
+            let at = model.open_lesson().at();
             format!(
                 "{:?}",
-                (&model.open_lesson().link, &at.answer, at.away, at.actions, at.reached.is_some())
+                (model.open_lesson().link(), &at.answer, at.away, at.actions, at.reached.is_some())
             )
         }
         Some(Narrator::Script) => format!("{:?}", model.run().script),
         Some(Narrator::Puzzle) => {
-            format!("{:?}", model.page().puzzles().map(|it| (it.question, it.progress)))
+            format!("{:?}", model.page().puzzles().map(|it| (it.question(), it.progress())))
         }
         Some(Narrator::Case) => {
-            format!("{:?}", model.page().practice().map(|it| (&it.state, it.shown.is_some())))
+            format!("{:?}", model.page().practice().map(|it| (it.state(), it.shown().is_some())))
         }
         Some(Narrator::Card) | None => String::new(),
     };

@@ -64,7 +64,7 @@ pub(super) fn asked(model: &Model) -> Asked {
 }
 
 fn list_numbers(model: &Model) -> Vec<u32> {
-    round(model).state.cases.iter().map(|asked| asked.number).collect()
+    round(model).state().cases.iter().map(|asked| asked.number).collect()
 }
 
 fn find_saved_progress(model: &Model) -> Option<String> {
@@ -261,7 +261,7 @@ fn a_misconception_is_saved_and_begins_the_next_round_but_no_numbered_one() {
     let saved = find_saved_progress(&model).unwrap();
     assert!(saved.ends_with("decided last-term 1 0 0 yes\n"), "{saved}");
     let later = open_with("#decide", saved.clone());
-    assert_eq!(round(&later).shown.as_ref().unwrap().case.topic, Topic::LastTerm);
+    assert_eq!(round(&later).shown().unwrap().case.topic, Topic::LastTerm);
     assert_eq!(list_numbers(&open_with("#decide=7", saved)), BANK.numbered_round(7));
 }
 
@@ -271,11 +271,13 @@ fn a_round_ends_after_ten_cases_and_the_next_has_others() {
     let first = list_numbers(&model);
     assert!(first.iter().all(|number| BANK.get(*number).unwrap().topic >= Topic::CopyMajority));
     for _ in 0..10 {
-        let right = round(&model).shown.as_ref().unwrap().right_answer();
+        let right = round(&model).shown().unwrap().right_answer();
         answer(&mut model, right);
         update(&mut model, NEXT);
     }
-    assert!(round(&model).is_over() && round(&model).state.cases.iter().all(|it| it.given.unwrap().is_right));
+    assert!(
+        round(&model).is_over() && round(&model).state().cases.iter().all(|it| it.given.unwrap().is_right)
+    );
     update(&mut model, NEXT);
     assert_eq!(address::derive(&model.page()), "#decide=committing");
     assert!(list_numbers(&model).len() == 10 && list_numbers(&model) != first);
@@ -288,12 +290,12 @@ fn a_missed_case_opens_from_the_end_of_its_round_and_leads_back_there() {
         answer(&mut model, true);
         practise(&mut model, PracticeAction::Next);
     }
-    let end = round(&model).state.clone();
+    let end = round(&model).state().clone();
     let missed = end.cases.iter().position(|it| !it.given.unwrap().is_right).unwrap();
     practise(&mut model, PracticeAction::Reopen(missed));
     assert_eq!(asked(&model), end.cases[missed]);
     practise(&mut model, PracticeAction::Next);
-    assert_eq!(round(&model).state, end);
+    assert_eq!(*round(&model).state(), end);
 }
 
 #[test]
@@ -328,13 +330,13 @@ fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
     let is_dangerous = |case: &Case| case.rule_at_stake(&case.decide().unwrap()).is_some();
     let harmful = list_numbers(&model).into_iter().filter(|number| is_dangerous(BANK.get(*number).unwrap()));
     assert_eq!(stories, harmful.map(|number| format!("#case={number}&watch")).collect());
-    assert!(round(&model).is_over() && model.visitor.course.progress.is_empty());
+    assert!(round(&model).is_over() && model.visitor.course.progress().is_empty());
 }
 
 #[test]
 fn the_twin_and_the_lesson_lead_back_to_the_answered_case() {
     let mut model = open("#case=1");
-    let shown = |model: &Model| round(model).shown.as_ref().unwrap().case.number;
+    let shown = |model: &Model| round(model).shown().unwrap().case.number;
     practise(&mut model, PracticeAction::SwitchTwin);
     assert_eq!(shown(&model), 1, "the twin would give the answer away");
     answer(&mut model, false);
@@ -352,7 +354,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
     for fragment in ["#case=0", "#case=99999", "#case=x", "#case=99999999999", "#decide=-1"] {
         let mut model = open(fragment);
         practise(&mut model, PracticeAction::Answer(true));
-        assert!(round(&model).shown.is_none() && !round(&model).is_over(), "{fragment}");
+        assert!(round(&model).shown().is_none() && !round(&model).is_over(), "{fragment}");
         assert_eq!(address::derive(&model.page()), fragment);
         update(&mut model, NEXT);
         assert_eq!(list_numbers(&model).len(), 10, "{fragment}");
@@ -361,7 +363,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
     for text in ["", "<html>"] {
         practise(&mut model, Reply::Cases(Ok(text.into())));
         update(&mut model, NEXT);
-        assert_eq!(model.visitor.course.bank, LoadState::Failed("line 1 of the file is damaged".into()));
+        assert_eq!(*model.visitor.course.bank(), LoadState::Failed("line 1 of the file is damaged".into()));
     }
     update(&mut model, deliver_bank());
     assert_eq!(list_numbers(&model), [88]);

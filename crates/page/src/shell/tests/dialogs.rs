@@ -161,7 +161,7 @@ impl Visitor {
             PuzzleAction::Watch(self.pick([Run::Past, Run::Election(server), Run::Loss(0)])?),
             PuzzleAction::Onward,
         ];
-        let solved = open.unsolved.clone().map(|table| Reply::PuzzleSolved(Solution::of(table).into()));
+        let solved = open.unsolved().cloned().map(|table| Reply::PuzzleSolved(Solution::of(table).into()));
         let others = [
             Action::GoToStop(self.pick_direction()).into(),
             Msg::linked(format!("#puzzle={}", self.below(9))),

@@ -66,8 +66,8 @@ fn the_page_has_an_address_and_covers_a_case_without_leaving_it() {
 #[test]
 fn a_rule_leads_to_its_own_cases() {
     let model = open_at("#decide=append-5");
-    assert_eq!(model.page().practice().unwrap().shown.as_ref().unwrap().case.topic, Topic::CheckedPrefix);
-    assert!(open_at("#decide=all-apply").page().practice().as_ref().unwrap().state.cases.is_empty());
+    assert_eq!(model.page().practice().unwrap().shown().unwrap().case.topic, Topic::CheckedPrefix);
+    assert!(open_at("#decide=all-apply").page().practice().as_ref().unwrap().state().cases.is_empty());
 }
 
 #[test]

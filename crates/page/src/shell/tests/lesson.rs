@@ -51,7 +51,7 @@ fn enter_line(model: &mut Model, line: &str) {
 }
 
 fn step_outcome(model: &Model, step: &str) -> Option<StepOutcome> {
-    model.visitor.course.progress.of("02-leader-election", step)
+    model.visitor.course.progress().of("02-leader-election", step)
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
     let LoadState::Here(index) = ({
         let mut model = new_model();
         learn(&mut model, LessonAction::Show);
-        model.visitor.course.index.clone()
+        model.visitor.course.index().clone()
     }) else {
         panic!("the list did not come")
     };
@@ -69,20 +69,20 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
         for step in 0..listed.steps.len() {
             learn(&mut model, LessonAction::Step(step));
             learn(&mut model, LessonAction::Skip);
-            let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.open_lesson().error);
-            assert!(model.open_lesson().error.is_none() && model.open_lesson().at.shown, "{context}");
+            let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.open_lesson().error());
+            assert!(model.open_lesson().error().is_none() && model.open_lesson().at().shown, "{context}");
             let notes = model.open_lesson().step().is_some_and(|step| step.show.contains("note \""));
             assert_eq!(
-                model.open_lesson().at.remark.is_some(),
+                model.open_lesson().at().remark.is_some(),
                 notes,
                 "{context}: {:?}",
-                model.open_lesson().at.remark
+                model.open_lesson().at().remark
             );
             match model.open_lesson().step().map(|step| step.part.clone()) {
                 Some(Part::Ask(ask)) => {
                     learn(&mut model, LessonAction::Answer(None));
                     learn(&mut model, LessonAction::Skip);
-                    let AnswerState::Told(None, happened) = &model.open_lesson().at.answer else {
+                    let AnswerState::Told(None, happened) = &model.open_lesson().at().answer else {
                         panic!("{context}")
                     };
                     assert_eq!(happened.iter().filter(|happened| **happened).count(), 1, "{context}");
@@ -99,16 +99,16 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
 }
 
 fn assert_solution_reaches_goal(model: &mut Model, context: &str) {
-    assert_eq!(model.open_lesson().at.reached, None, "{context}");
+    assert_eq!(model.open_lesson().at().reached, None, "{context}");
     learn(model, LessonAction::Solution);
     learn(model, LessonAction::Solution);
     learn(model, LessonAction::Skip);
     assert!(
-        matches!(model.open_lesson().at.reached, Some(Ok((_, None)))),
+        matches!(model.open_lesson().at().reached, Some(Ok((_, None)))),
         "{context}: {:?}",
-        model.open_lesson().at
+        model.open_lesson().at()
     );
-    assert_eq!(model.open_lesson().at.solution, SolutionState::Played);
+    assert_eq!(model.open_lesson().at().solution, SolutionState::Played);
 }
 
 #[test]
@@ -117,12 +117,12 @@ fn a_step_pauses_for_its_question_and_then_reveals_the_answer() {
     assert!(model.run().timeline.playback().playing, "what a step shows is played");
     watch(&mut model);
     assert_eq!(model.run().timeline.now(), Time(100_000));
-    assert!(!model.run().timeline.playback().playing && model.open_lesson().at.shown);
+    assert!(!model.run().timeline.playback().playing && model.open_lesson().at().shown);
     learn(&mut model, LessonAction::Answer(Some(1)));
-    assert_eq!(model.open_lesson().at.answer, AnswerState::Given(Some(1)));
+    assert_eq!(model.open_lesson().at().answer, AnswerState::Given(Some(1)));
     watch(&mut model);
-    assert_eq!(model.open_lesson().at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
-    assert_eq!(model.open_lesson().at.remark.as_deref(), Some("S3's timer ran out first"));
+    assert_eq!(model.open_lesson().at().answer, AnswerState::Told(Some(1), vec![true, false, false]));
+    assert_eq!(model.open_lesson().at().remark.as_deref(), Some("S3's timer ran out first"));
     assert_eq!(step_outcome(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
     learn(&mut model, LessonAction::Answer(Some(0)));
     assert_eq!(
@@ -137,7 +137,7 @@ fn playback_is_neither_too_short_nor_too_long() {
     let (mut long, mut steps) = (0.0_f64, 0);
     for id in ["02-leader-election", "05-replication", "16-pre-vote"] {
         let mut model = open(Link::lesson(id, None));
-        for step in 0..model.open_lesson().lesson.as_ref().unwrap().steps.len() {
+        for step in 0..model.open_lesson().lesson().unwrap().steps.len() {
             learn(&mut model, LessonAction::Step(step));
             let mut wall = 0.0;
             while lessons::show::is_under_way(model.run()) {
@@ -156,7 +156,7 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
     let mut outdated = Vec::new();
     for lesson in ["03-split-votes", "06-committed", "07-partitions"] {
         let mut model = open(Link::lesson(lesson, None));
-        for step in 0..model.open_lesson().lesson.as_ref().unwrap().steps.len() - 1 {
+        for step in 0..model.open_lesson().lesson().unwrap().steps.len() - 1 {
             learn(&mut model, LessonAction::Step(step));
             watch(&mut model);
             learn(&mut model, LessonAction::Answer(None));
@@ -181,7 +181,7 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
 fn a_note_is_a_cue_at_which_playing_stops() {
     let mut model = open(Link::lesson("05-replication", Some("the-check")));
     play_until(&mut model, |model| !model.run().timeline.playback().playing);
-    assert!(model.open_lesson().at.remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
+    assert!(model.open_lesson().at().remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
 }
 
 #[test]

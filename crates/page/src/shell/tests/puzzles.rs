@@ -28,7 +28,7 @@ fn a_mistake_keeps_the_address_and_hides_the_answers() {
     update(&mut model, PuzzleAction::Type("1 2\n1".into()));
     assert_eq!(model.rewritten_addresses().last(), Some(&"#logs=1,2/1"));
     update(&mut model, PuzzleAction::Type("1 2\n1 x".into()));
-    assert!(matches!(model.page().puzzles().unwrap().mode, Mode::Own { error: Some(_), .. }));
+    assert!(matches!(model.page().puzzles().unwrap().mode(), Mode::Own { error: Some(_), .. }));
     assert_eq!(table(&model), "1,2/1");
     assert_eq!(model.page().puzzles().unwrap().answer(), None);
 }
@@ -48,7 +48,7 @@ fn a_press_in_the_grid_keeps_the_labels() {
         let mut model = page_fixture::at_address("#logs");
         update(&mut model, PuzzleAction::Type(typed.into()));
         update(&mut model, Action::LogEditor(LogEditorAction::SetTerm { server: 2, index: 2, term: 1 }));
-        let Mode::Own { text, .. } = &model.page().puzzles().unwrap().mode else { panic!() };
+        let Mode::Own { text, .. } = model.page().puzzles().unwrap().mode() else { panic!() };
         assert_eq!((text.as_str(), table(&model).as_str()), (expected, link));
     }
 }
@@ -70,7 +70,7 @@ fn a_clicker_reaches_every_question_and_then_plays_a_run() {
     let mut model = page_fixture::at_address("#logs=1,2,4/1,2/1,2/1/1,3");
     update(&mut model, PageAction::Present);
     for question in 0..3 {
-        let shown = |model: &Model| model.page().puzzles().map(|it| (it.question, it.progress));
+        let shown = |model: &Model| model.page().puzzles().map(|it| (it.question(), it.progress()));
         assert_eq!(shown(&model), Some((question, Disclosure::Hidden)));
         update(&mut model, Action::GoToStop(Direction::Onward));
         assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
@@ -79,11 +79,11 @@ fn a_clicker_reaches_every_question_and_then_plays_a_run() {
     assert!(!model.page().shows_puzzles() && model.run().timeline.playback().playing);
     for _ in 0..20 {
         if !model.page().shows_puzzles() {
-            assert_eq!(model.open_lesson().error, None);
+            assert_eq!(model.open_lesson().error(), None);
             update(&mut model, Action::GoToStop(Direction::Onward));
         }
     }
-    assert!(model.page().shows_puzzles() && model.visitor.course.progress.is_empty());
+    assert!(model.page().shows_puzzles() && model.visitor.course.progress().is_empty());
 }
 
 #[test]
@@ -94,11 +94,11 @@ fn going_back_from_a_run_keeps_the_guess() {
         model.place.screen.aside,
         Some(("misconceptions", "an-entry-on-a-majority-is-committed".into()))
     );
-    let before = model.page().puzzles().unwrap().mode.clone();
+    let before = model.page().puzzles().unwrap().mode().clone();
     update(&mut model, PuzzleAction::Watch(Run::Loss(0)));
     assert!(!model.page().shows_puzzles());
     update(&mut model, Msg::linked("#puzzle=20".into()));
-    assert!(model.page().shows_puzzles() && model.page().puzzles().unwrap().mode == before);
+    assert!(model.page().shows_puzzles() && *model.page().puzzles().unwrap().mode() == before);
     update(&mut model, TimeAction::PlayOrPause);
     assert!(model.activity().run().is_none(), "Play doesn't leave the puzzle");
     update(&mut model, Msg::linked(String::new()));
@@ -135,5 +135,5 @@ fn only_the_first_answer_to_a_puzzle_counts() {
     for guess in [None, Some(Guess::Safe(3)), Some(Guess::Safe(2))] {
         update(&mut model, PuzzleAction::Answer(guess));
     }
-    assert!(model.visitor.course.progress.write().ends_with("\npuzzle 20 wrong\n"));
+    assert!(model.visitor.course.progress().write().ends_with("\npuzzle 20 wrong\n"));
 }

@@ -51,8 +51,8 @@ fn punctuation_and_escaped_separators_change_no_address() {
 #[test]
 fn homework_at_the_end_of_a_sentence_keeps_its_challenges_and_locks() {
     let model = open_address("#homework=outlive-two%2Cmake-logs-differ&amp;locks=faults%2csolutions.");
-    assert_eq!(model.open_lesson().link, Link::challenge("outlive-two"));
-    assert_eq!(model.open_lesson().homework.challenges, ["outlive-two", "make-logs-differ"]);
+    assert_eq!(*model.open_lesson().link(), Link::challenge("outlive-two"));
+    assert_eq!(model.open_lesson().homework().challenges, ["outlive-two", "make-logs-differ"]);
     assert_eq!(model.visitor.locks, Locks::read("faults,solutions"));
 }
 
@@ -94,7 +94,7 @@ fn a_lock_that_is_not_understood_is_reported_and_closes_hints_and_solutions() {
         );
         assert_eq!(address::derive(&model.page()), format!("#challenge=elect-s3&locks={expected}"));
         update(&mut model, LessonAction::Hint);
-        assert_eq!(model.open_lesson().at.hints, 0);
+        assert_eq!(model.open_lesson().at().hints, 0);
     }
 }
 

@@ -40,11 +40,11 @@ pub fn derive(page: &Page) -> String {
 
 /// Returns the fragment of the place itself, whatever dialog is open. An assignment's locks are part of it.
 pub(super) fn of_place(page: &Page) -> String {
-    let parcel = page.services.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());
+    let parcel = page.services.drafts.as_ref().and_then(|drafts| drafts.received_link().cloned());
     let puzzle = page.puzzles().map(|open| append_locks(&open.fragment(), page.visitor.locks));
     let role = match page.activity {
         ActivityRef::Puzzle(_) => return puzzle.unwrap_or_default(),
-        ActivityRef::Practice(round) => return append_locks(&round.source.fragment(), page.visitor.locks),
+        ActivityRef::Practice(round) => return append_locks(&round.source().fragment(), page.visitor.locks),
         ActivityRef::Loading(lesson) => &Role::Lesson(lesson.clone()),
         ActivityRef::Connecting => &Role::Live,
         ActivityRef::Run(_, role) => role,
@@ -56,7 +56,7 @@ pub(super) fn of_place(page: &Page) -> String {
         Role::Lesson(lesson) => {
             let plan = page.lecture.plan().map(|minutes| format!("#plan={minutes}"));
             let route = parcel.or(plan).or_else(|| homework::fragment(lesson));
-            route.map_or_else(|| lesson.link.fragment(), |route| lesson.link.append_to(&route))
+            route.map_or_else(|| lesson.link().fragment(), |route| lesson.link().append_to(&route))
         }
         Role::Story(Story::Scenario(scenario)) => scenario.fragment(),
         Role::FreePlay | Role::Story(Story::Situation(_) | Story::Solution | Story::Demo) => match parcel {

@@ -59,8 +59,8 @@ pub(super) fn write(page: &Page) -> Bookmark {
         is_covered: address::count_covers(page) > 0,
         figure_2: figure_2::find_open_row(page.screen.library_tab()).map(String::from),
         typed: page.screen.field.input.clone(),
-        puzzle: page.puzzles().map(|open| open.bookmark(page.lesson().map_or(0, |lesson| lesson.at.step))),
-        round: page.practice().map(|round| round.state.clone().into()),
+        puzzle: page.puzzles().map(|open| open.bookmark(page.lesson().map_or(0, |lesson| lesson.at().step))),
+        round: page.practice().map(|round| round.state().clone().into()),
         shows_result_codes: page.screen.library_tab() == Some(LibraryTab::Teaching),
         ..Bookmark::default()
     };
@@ -74,8 +74,8 @@ pub(super) fn write(page: &Page) -> Bookmark {
 fn find_whole_address(page: &Page) -> String {
     let address = address::of_place(page);
     let Some(drafts) = &page.services.drafts else { return address };
-    match drafts.received_link.as_ref().and_then(|link| address.strip_prefix(link)) {
-        Some(rest) => format!("{}{rest}", drafts.whole_link),
+    match drafts.received_link().and_then(|link| address.strip_prefix(link)) {
+        Some(rest) => format!("{}{rest}", drafts.whole_link()),
         None => address,
     }
 }
@@ -235,8 +235,7 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) {
     }
     if let Some(state) = bookmark.round.clone() {
         model.with_round(|round, cx| {
-            round.state = state.into();
-            round.sync(&cx.visitor.course);
+            round.restore(state.into(), &cx.visitor.course);
         });
     }
     model.visit = visit;
@@ -306,7 +305,7 @@ pub(super) fn finish(model: &mut Model) {
         && model.page().lesson().is_some_and(|open| lessons::steps::pending_file(open).is_none());
     let Some(bookmark) = model.visit.here.pending.take_if(|_| is_loaded) else { return };
     let bookmark = named_run::catch_up(&model.page(), bookmark);
-    let fragment = model.page().lesson().map(|lesson| &lesson.link).map(|link| link.fragment());
+    let fragment = model.page().lesson().map(|lesson| lesson.link()).map(|link| link.fragment());
     let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
         return;
     };

@@ -49,7 +49,7 @@ impl Model {
         open_fresh(self, activity);
         // A lesson that needn't load begins at once, and so does a story that the page has written.
         if let Some(step) =
-            self.page().lesson().filter(|lesson| lesson.is_loaded()).map(|lesson| lesson.at.step)
+            self.page().lesson().filter(|lesson| lesson.is_loaded()).map(|lesson| lesson.at().step)
         {
             self.with_lesson(|lesson, run, cx| steps::begin_step(lesson, run, cx, step));
         } else if self.page().role().is_some_and(|role| role.is_mistake() || role.is_solution()) {
@@ -151,7 +151,7 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
             place.activity.run_mut().into_iter().for_each(|run| run.seen = bookmark.seen);
             exchange(model, left, info, place);
             // The file that the lesson was waiting for may have arrived meanwhile, and was then ignored.
-            let lesson = model.page().lesson().filter(|lesson| lesson.error.is_none());
+            let lesson = model.page().lesson().filter(|lesson| lesson.error().is_none());
             if let Some(file) = lesson.and_then(|lesson| steps::pending_file(lesson)) {
                 model.with_context(|cx| cx.request(Request::Fetch(file)));
             }

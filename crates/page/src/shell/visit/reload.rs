@@ -49,7 +49,7 @@ pub fn write(page: &Page) -> Option<String> {
         .unwrap_or_default();
     let has_only_watched =
         page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty();
-    if !page.surface.uses_storage() || has_only_watched && course.attempts.is_empty() && marks.is_empty() {
+    if !page.surface.uses_storage() || has_only_watched && course.attempts().is_empty() && marks.is_empty() {
         return None;
     }
     let mut room = MAX_STORED_BYTES;
@@ -75,7 +75,7 @@ pub fn write(page: &Page) -> Option<String> {
         }
     }
     let mut attempts = Vec::new();
-    for ((student, is_draft, task), run) in &course.attempts {
+    for ((student, is_draft, task), run) in course.attempts() {
         if let Some(rest) = room.checked_sub(run.len()) {
             room = rest;
             attempts.push((*student, *is_draft, task.clone(), run.to_string()));
@@ -88,7 +88,7 @@ pub fn write(page: &Page) -> Option<String> {
         locks: page.visitor.locks.print(),
         places,
         unsaved,
-        student: course.student_id,
+        student: course.student_id(),
         attempts,
         marks,
     })
@@ -121,9 +121,9 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     };
     let course = Rc::make_mut(&mut model.visitor.course);
     for (student, is_draft, task, run) in attempts {
-        course.attempts.insert((student, is_draft, task), run.into());
+        course.keep_attempt((student, is_draft, task), Some(run.into()));
     }
-    if student != course.student_id {
+    if student != course.student_id() {
         places.iter_mut().for_each(Bookmark::forget_step);
     }
     let position = places.iter().position(|place| memory.entry.is_some_and(|entry| entry.place == place.id));

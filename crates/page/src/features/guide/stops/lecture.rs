@@ -48,7 +48,7 @@ pub(super) fn list_items(page: &Page) -> Vec<Stop<Action>> {
 /// Lists the headings between the items of a plan; empty outside a plan.
 pub(super) fn list_topics(page: &Page) -> Vec<(usize, String)> {
     let lessons =
-        if let LoadState::Here(index) = &page.visitor.course.index { &index.lessons[..] } else { &[] };
+        if let LoadState::Here(index) = page.visitor.course.index() { &index.lessons[..] } else { &[] };
     page.lecture.plan().map(|minutes| plan::list_topics(minutes, lessons)).unwrap_or_default()
 }
 
@@ -60,7 +60,7 @@ pub(super) fn adapt(page: &Page, stops: &mut Stops<Action>, position: usize) {
         None => phrase!("lecture.counter", n = position + 1, all = all),
     };
     // A step shows its own title.
-    let is_step = page.lesson().is_some_and(|lesson| lesson.is_in_lecture);
+    let is_step = page.lesson().is_some_and(|lesson| lesson.is_in_lecture());
     stops.title = if is_step { counter.to_string() } else { format!("{counter} · {}", stops.title) };
     stops.summary.clear();
     if let Some(both) = page.comparison_shown() {
@@ -104,11 +104,11 @@ fn list_question_and_answer(page: &Page, position: usize) -> Vec<Stop<Action>> {
         return Vec::new();
     }
     let of_case = page.practice().and_then(|round| round.asked()).map(|asked| asked.disclosure);
-    let is_answered = match of_case.or(page.puzzles().map(|open| open.progress)) {
+    let is_answered = match of_case.or(page.puzzles().map(|open| open.progress())) {
         Some(disclosure) => disclosure != Disclosure::Hidden,
-        None => {
-            page.lesson().is_some_and(|open| open.at.answer != AnswerState::Open || open.at.reached.is_some())
-        }
+        None => page
+            .lesson()
+            .is_some_and(|open| open.at().answer != AnswerState::Open || open.at().reached.is_some()),
     };
     vec![
         stop(

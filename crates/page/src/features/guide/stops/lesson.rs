@@ -19,14 +19,14 @@ pub fn of(lesson: &LessonState, course: &Course, is_playing: bool, is_presented:
     stops.title = title(lesson, course);
     stops.list = list(lesson, course);
     stops.extras = extras(lesson, is_playing);
-    stops.is_unfinished = !is_done(lesson) && !lesson.is_in_lecture;
+    stops.is_unfinished = !is_done(lesson) && !lesson.is_in_lecture();
     stops.next = next(lesson, course, is_playing);
-    let can_hide_answer = is_presented && lesson.at.answer != AnswerState::Open;
+    let can_hide_answer = is_presented && lesson.at().answer != AnswerState::Open;
     stops.back = stops
         .back
-        .only_if(can_hide_answer || lesson.is_in_lecture || lesson.at.step > 0 && !lesson.is_review);
+        .only_if(can_hide_answer || lesson.is_in_lecture() || lesson.at().step > 0 && !lesson.is_review());
     if !stops.list.is_empty() {
-        stops.position = Some((lesson.at.step + 1, stops.list.len()));
+        stops.position = Some((lesson.at().step + 1, stops.list.len()));
     }
     if lesson.is_generated() {
         stops.leave.label = phrase!("puzzle.back").text();
@@ -36,18 +36,18 @@ pub fn of(lesson: &LessonState, course: &Course, is_playing: bool, is_presented:
     }
     // While presenting, Next shows the rest of the step, its answer and the reason. In a "what if", it goes from
     // stop to stop. A learner gets the step's remaining notes first, but may skip those of an answer.
-    let has_more_notes = lesson.at.has_more_notes && !matches!(lesson.at.answer, AnswerState::Given(_));
+    let has_more_notes = lesson.at().has_more_notes && !matches!(lesson.at().answer, AnswerState::Given(_));
     let has_more_to_present =
         stops.is_unfinished || is_playing || slide::find_explanation(lesson, Direction::Onward).is_some();
-    if lesson.at.away || has_more_notes || is_presented && has_more_to_present {
+    if lesson.at().away || has_more_notes || is_presented && has_more_to_present {
         stops.next = turn(&phrase!("dock.next"), Direction::Onward);
         stops.is_unfinished = false;
     }
     // After *Read on*, only the list offers to skip.
-    if stops.is_unfinished && lesson.at.answer == AnswerState::Open && stops.next.msg.is_some() {
+    if stops.is_unfinished && lesson.at().answer == AnswerState::Open && stops.next.msg.is_some() {
         stops.extras.insert(0, stops.next.clone());
     }
-    if lesson.at.away {
+    if lesson.at().away {
         stops.back = turn(&phrase!("dock.back"), Direction::Back);
     }
     stops
@@ -55,9 +55,9 @@ pub fn of(lesson: &LessonState, course: &Course, is_playing: bool, is_presented:
 
 /// Makes the homework's challenges the stops.
 fn list_homework(stops: &mut Stops<Action>, lesson: &LessonState, course: &Course, position: usize) {
-    let known = if let LoadState::Here(index) = &course.index { &index.challenges[..] } else { &[] };
-    for (nth, id) in lesson.homework.challenges.iter().enumerate() {
-        let is_solved = course.progress.solution(id).is_some();
+    let known = if let LoadState::Here(index) = course.index() { &index.challenges[..] } else { &[] };
+    for (nth, id) in lesson.homework().challenges.iter().enumerate() {
+        let is_solved = course.progress().solution(id).is_some();
         stops.list.push(Stop {
             title: known.iter().find(|listed| listed.id == *id).map_or(id, |listed| &listed.title).clone(),
             result: if is_solved { ("✓", phrase!("lesson.step_right").text()) } else { ("", "") },
@@ -66,7 +66,7 @@ fn list_homework(stops: &mut Stops<Action>, lesson: &LessonState, course: &Cours
         });
     }
     stops.title = phrase!("homework.title").text().into();
-    stops.position = Some((position + 1, lesson.homework.challenges.len()));
+    stops.position = Some((position + 1, lesson.homework().challenges.len()));
     stops.back = control(&phrase!("dock.back"), LessonAction::Back).only_if(position > 0);
     // There is no button that finishes the homework, because leaving would hide the code to hand in.
     stops.next = control(&phrase!("stops.next_challenge"), LessonAction::Next)
@@ -84,32 +84,33 @@ fn turn(label: &Phrase, direction: Direction) -> Control<Action> {
 fn is_done(lesson: &LessonState) -> bool {
     match lesson.step().map(|step| &step.part) {
         Some(Part::Read) => true,
-        Some(Part::Ask(_)) => matches!(lesson.at.answer, AnswerState::Told(..)),
-        Some(Part::Do(_) | Part::Challenge(_)) | None => matches!(lesson.at.reached, Some(Ok(_))),
+        Some(Part::Ask(_)) => matches!(lesson.at().answer, AnswerState::Told(..)),
+        Some(Part::Do(_) | Part::Challenge(_)) | None => matches!(lesson.at().reached, Some(Ok(_))),
     }
 }
 
 fn next(lesson_state: &LessonState, course: &Course, is_playing: bool) -> Control<Action> {
-    if lesson_state.is_in_lecture {
+    if lesson_state.is_in_lecture() {
         return if lesson_state.has_ended_plan() {
             Control::new(phrase!("lesson.finish").text(), LectureAction::Finish.into())
         } else {
             turn(&phrase!("dock.next"), Direction::Onward)
         };
     }
-    let Some(lesson) = &lesson_state.lesson else {
+    let Some(lesson) = lesson_state.lesson() else {
         let next =
             course.next_challenge(lesson_state).map(|next| LessonAction::Open(Link::challenge(&next.id)));
         return Control { label: phrase!("stops.next_challenge").text(), msg: next.map(Action::Lesson) };
     };
-    if is_playing && matches!(lesson_state.at.answer, AnswerState::Given(_)) {
+    if is_playing && matches!(lesson_state.at().answer, AnswerState::Given(_)) {
         control(&phrase!("lesson.skip_end"), LessonAction::Skip)
-    } else if let Some(next) = lesson_state.is_review.then(|| course.find_next_missed(lesson_state)).flatten()
+    } else if let Some(next) =
+        lesson_state.is_review().then(|| course.find_next_missed(lesson_state)).flatten()
     {
         Control::new(phrase!("practice.next_missed").text(), Action::Practice(next.ask_again()))
-    } else if lesson_state.is_review {
+    } else if lesson_state.is_review() {
         control(&phrase!("lesson.done"), LessonAction::Leave)
-    } else if lesson_state.at.step + 1 < lesson.steps.len() {
+    } else if lesson_state.at().step + 1 < lesson.steps.len() {
         turn(
             &if is_done(lesson_state) { phrase!("dock.next") } else { phrase!("lesson.skip_step") },
             Direction::Onward,
@@ -124,19 +125,24 @@ fn next(lesson_state: &LessonState, course: &Course, is_playing: bool) -> Contro
 }
 
 fn list(lesson_state: &LessonState, course: &Course) -> Vec<Stop<Action>> {
-    let Some(lesson) = lesson_state.lesson.as_ref().filter(|_| !lesson_state.is_review) else {
+    let Some(lesson) = lesson_state.lesson().filter(|_| !lesson_state.is_review()) else {
         return Vec::new();
     };
     let mut list = Vec::new();
     for (nth, step) in lesson.steps.iter().enumerate() {
-        let result = match course.progress.of(&lesson.id, &step.id) {
+        let result = match course.progress().of(&lesson.id, &step.id) {
             None => ("", ""),
             Some(StepOutcome::Seen) => ("·", phrase!("lesson.step_seen").text()),
             Some(StepOutcome::Wrong) => ("✕", phrase!("lesson.step_wrong").text()),
             Some(StepOutcome::Right) => ("✓", phrase!("lesson.step_right").text()),
         };
         let open = Action::Lesson(LessonAction::Step(nth));
-        list.push(Stop { title: step.title.clone(), result, is_current: nth == lesson_state.at.step, open });
+        list.push(Stop {
+            title: step.title.clone(),
+            result,
+            is_current: nth == lesson_state.at().step,
+            open,
+        });
     }
     list
 }
@@ -146,10 +152,11 @@ fn extras(lesson: &LessonState, is_playing: bool) -> Vec<Control<Action>> {
         control(&phrase!("scenarios.replay"), LessonAction::Again),
         control(&phrase!("lesson.skip_end"), LessonAction::Skip).only_if(is_playing),
     ];
-    if lesson.is_review {
-        extras.push(control(&phrase!("lesson.open_lesson"), LessonAction::Step(lesson.at.step)));
-    } else if lesson.lesson.is_some() {
-        extras.push(control(&phrase!("lesson.experiment"), LessonAction::TakeOver).only_if(!lesson.at.away));
+    if lesson.is_review() {
+        extras.push(control(&phrase!("lesson.open_lesson"), LessonAction::Step(lesson.at().step)));
+    } else if lesson.lesson().is_some() {
+        extras
+            .push(control(&phrase!("lesson.experiment"), LessonAction::TakeOver).only_if(!lesson.at().away));
         extras.push(Control::new(phrase!("lesson.notes").text(), Action::Page(PageAction::OpenNotes)));
     }
     extras.push(control(&phrase!("lesson.all_lessons"), LessonAction::Show));
@@ -157,12 +164,12 @@ fn extras(lesson: &LessonState, is_playing: bool) -> Vec<Control<Action>> {
 }
 
 fn title(lesson_state: &LessonState, course: &Course) -> String {
-    match (&lesson_state.lesson, &lesson_state.sheet) {
-        (Some(lesson), _) if lesson_state.is_review => {
+    match (lesson_state.lesson(), lesson_state.sheet()) {
+        (Some(lesson), _) if lesson_state.is_review() => {
             phrase!("lesson.review", title = &lesson.title).to_string()
         }
         (Some(lesson), _) => {
-            let listed = if let LoadState::Here(index) = &course.index { &index.lessons[..] } else { &[] };
+            let listed = if let LoadState::Here(index) = course.index() { &index.lessons[..] } else { &[] };
             let position = listed.iter().position(|listed| listed.id == lesson.id);
             position.map_or_else(
                 || lesson.title.clone(),

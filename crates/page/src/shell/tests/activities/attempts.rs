@@ -24,17 +24,17 @@ pub(super) fn open_and_type(address: &str, lines: &[&str]) -> Tab {
 }
 
 fn count_actions(tab: &Tab) -> usize {
-    tab.model.open_lesson().at.actions
+    tab.model.open_lesson().at().actions
 }
 
 pub(super) fn is_solved(tab: &Tab, challenge: &str) -> bool {
-    tab.model.visitor.course.progress.solution(challenge).is_some()
+    tab.model.visitor.course.progress().solution(challenge).is_some()
 }
 
 fn play_solution(tab: &mut Tab) {
     tab.send(LessonAction::Solution);
     tab.send(LessonAction::Solution);
-    assert_eq!(tab.model.open_lesson().at.solution, SolutionState::Played);
+    assert_eq!(tab.model.open_lesson().at().solution, SolutionState::Played);
 }
 
 const WAYS_OUT: [fn(&mut Tab); 8] = [

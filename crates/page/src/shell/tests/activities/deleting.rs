@@ -170,16 +170,16 @@ fn an_attempt_comes_back_after_reset_and_still_earns_its_code() {
         type_line(&mut tab, line);
     }
     tab.send(LessonAction::Again);
-    assert_eq!(tab.model.open_lesson().at.actions, 0);
+    assert_eq!(tab.model.open_lesson().at().actions, 0);
     press_offer(&mut tab);
-    assert_eq!(tab.model.open_lesson().at.actions, 3);
+    assert_eq!(tab.model.open_lesson().at().actions, 3);
     type_line(&mut tab, "SET x 2");
     type_line(&mut tab, "run 3s");
     tab.send(LessonAction::Skip);
     assert!(
-        matches!(tab.model.open_lesson().at.reached, Some(Ok((_, Some(_))))),
+        matches!(tab.model.open_lesson().at().reached, Some(Ok((_, Some(_))))),
         "{:?}",
-        tab.model.open_lesson().at
+        tab.model.open_lesson().at()
     );
 }
 
@@ -190,5 +190,5 @@ fn a_played_solution_does_not_come_back_after_reset() {
         tab.send(Action::Lesson(msg));
     }
     tab.send(UNDO_KEY);
-    assert_eq!(tab.model.open_lesson().at.actions, 0);
+    assert_eq!(tab.model.open_lesson().at().actions, 0);
 }

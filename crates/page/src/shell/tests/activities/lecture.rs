@@ -465,7 +465,7 @@ fn the_clicker_gets_past_a_lesson_that_fails_to_load() {
     for file in tab.unanswered.replace(Vec::new()).unwrap() {
         tab.send(Reply::CourseFile { file, text: Err("the server answers 500".into()) });
     }
-    assert!(tab.model.open_lesson().error.is_some() && tab.model.activity().run().is_none());
+    assert!(tab.model.open_lesson().error().is_some() && tab.model.activity().run().is_none());
     tab.send(Action::GoToStop(Onward));
     assert_eq!(tab.model.page().lecture_position(), Some(1));
 }

@@ -61,7 +61,7 @@ fn the_marks_are_still_there_after_a_solution() {
             send(&mut tab, MarksAction::Save);
             assert!(tab.download.contains("\nAda,1,0,1,Outlive two,,line 3,"), "{}", tab.download);
             assert!(tab.storage.runs().is_empty());
-            assert!(tab.model.visitor.course.progress.solution("elect-s3").is_none());
+            assert!(tab.model.visitor.course.progress().solution("elect-s3").is_none());
         }
     }
 }
@@ -112,7 +112,7 @@ fn save_hand_in(tab: &mut Tab, identity: Option<&str>) -> String {
 #[test]
 fn a_browser_keeps_its_mark_and_its_answer_to_each_label_to_itself() {
     let mut tab = solve(1);
-    assert_eq!(tab.model.open_lesson().homework.label, "Name & no.");
+    assert_eq!(tab.model.open_lesson().homework().label, "Name & no.");
     assert_eq!(save_hand_in(&mut tab, Some(" ")), "", "a hand-in needs a name");
     let misspelt = save_hand_in(&mut tab, Some("Wie Wang"));
     let corrected = save_hand_in(&mut tab, Some("Wei Wang"));

@@ -121,20 +121,20 @@ fn a_reload_restores_every_activity_and_the_way_back() {
 #[test]
 fn a_reload_keeps_each_stop_of_a_lesson() {
     let stop = |it: &Model| {
-        let at = &it.open_lesson().at;
+        let at = it.open_lesson().at();
         (describe(it), at.remark.clone(), at.picked.clone(), at.solution)
     };
     let mut seen = Vec::new();
     for id in ["02-leader-election", "08-repairing-logs"] {
         let mut tab = Tab::open(&format!("#lesson={id}"));
         tab.send(PageAction::Present);
-        while tab.model.page().lesson().map(|lesson| &lesson.link).is_some_and(|link| link.file == id) {
+        while tab.model.page().lesson().map(|lesson| lesson.link()).is_some_and(|link| link.file == id) {
             play_until(&mut tab.model, |model| !model.run().timeline.playback().playing);
             tab.send(LessonAction::Pick(ServerId(4)));
             let mut reloaded = tab.clone();
             reloaded.reload();
             assert_eq!(stop(&reloaded.model), stop(&tab.model), "{id}");
-            seen.push((show::is_under_way(tab.model.run()), tab.model.open_lesson().at.clone()));
+            seen.push((show::is_under_way(tab.model.run()), tab.model.open_lesson().at().clone()));
             tab.send(NEXT);
         }
     }
@@ -150,10 +150,10 @@ fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
     for line in ["timeout S1", "timeout S2"] {
         tab.send(Command::Scripted(line.into()));
     }
-    let solved = tab.model.open_lesson().at.reached.clone();
+    let solved = tab.model.open_lesson().at().reached.clone();
     assert!(matches!(solved, Some(Ok((_, Some(_))))), "{solved:?}");
     tab.reload();
-    assert_eq!(tab.model.open_lesson().at.reached, solved);
+    assert_eq!(tab.model.open_lesson().at().reached, solved);
 }
 
 #[test]

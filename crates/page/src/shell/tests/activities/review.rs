@@ -19,14 +19,14 @@ fn a_reload_keeps_the_review_with_its_names_and_its_next_question() {
     assert_ne!(question.as_ref(), tab.model.visitor.course.list_missed()[0].lesson.steps.first());
 
     tab.reload();
-    assert!(tab.model.open_lesson().is_review && tab.model.open_lesson().is_asking());
+    assert!(tab.model.open_lesson().is_review() && tab.model.open_lesson().is_asking());
     assert_eq!(tab.model.open_lesson().step(), question.as_ref());
     tab.send(LessonAction::Answer(Some(0)));
     tab.send(LessonAction::Skip);
-    assert_eq!(tab.model.visitor.course.progress.missed().count(), 1, "the answer counts");
+    assert_eq!(tab.model.visitor.course.progress().missed().count(), 1, "the answer counts");
     tab.send(
         stops::lesson::of(tab.model.open_lesson(), &tab.model.visitor.course, false, false).next.msg.unwrap(),
     );
-    assert!(tab.model.open_lesson().is_review);
+    assert!(tab.model.open_lesson().is_review());
     assert_eq!(tab.model.open_lesson().step().unwrap().id, "question-2");
 }

@@ -25,7 +25,11 @@ pub(super) fn type_line(tab: &mut Tab, line: &str) {
 }
 
 pub(super) fn solve(tab: &mut Tab, challenge: &str) {
-    Rc::make_mut(&mut tab.model.visitor.course).progress.solve(challenge, 1, format!("{challenge}.AQ"));
+    Rc::make_mut(&mut tab.model.visitor.course).own_progress_mut().solve(
+        challenge,
+        1,
+        format!("{challenge}.AQ"),
+    );
     progress_file::save(&mut tab.model.effects, &tab.model.visitor.course);
     tab.send(Input::ReducedMotion(false));
 }
@@ -198,7 +202,7 @@ fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_line
         Vec::from_iter(tab.model.visitor.lecture.items().iter().filter_map(Item::run_name)),
         ["Élection", "Run 1"]
     );
-    assert_eq!(tab.model.visitor.course.progress.solution("hand-over").map(|it| it.0), Some(2));
+    assert_eq!(tab.model.visitor.course.progress().solution("hand-over").map(|it| it.0), Some(2));
     tell(&mut tab, RunsAction::SaveBackup);
     assert_eq!(tab.download, SPECIMEN);
     tab.send(OpenAction::Saved("Run 1".into()));
@@ -229,7 +233,7 @@ fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
             Vec::from_iter(tab.model.visitor.lecture.items().iter().filter_map(Item::run_name)),
             ["Run 1", "Élection", "Run 1 (2)"]
         );
-        assert_eq!(tab.model.visitor.course.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
+        assert_eq!(tab.model.visitor.course.progress().solution("hand-over").unwrap().1, "hand-over.AQ");
     }
     edit_lecture(&mut tab, LectureAction::Move(Item::of_run("Élection"), Direction::Onward));
     tab.send(RunsAction::Name("Mine".into()));
@@ -268,7 +272,7 @@ fn a_refused_backup_names_its_cause_and_changes_nothing() {
         drop_file(&mut tab, "a.txt", &text);
         assert!(notice(&tab).contains(cause), "{cause}: {}", notice(&tab));
         assert_eq!(tab.storage.items, before);
-        assert!(tab.model.visitor.course.progress.is_empty());
+        assert!(tab.model.visitor.course.progress().is_empty());
     }
 }
 

@@ -27,12 +27,12 @@ fn start_afresh(tab: &mut Tab, name: &str) {
 
 /// Returns the name and the browser's mark in the hand-in; `None` if there is no hand-in.
 fn find_sender(tab: &Tab) -> Option<(String, u64)> {
-    let sender = make_hand_in(&tab.model.open_lesson().homework, &tab.model.visitor.course)?.sender;
+    let sender = make_hand_in(tab.model.open_lesson().homework(), &tab.model.visitor.course)?.sender;
     Some((sender.identity, sender.browser_mark))
 }
 
 fn list_others(tab: &Tab) -> Vec<(&str, usize)> {
-    let others = tab.model.visitor.course.other_students.iter();
+    let others = tab.model.visitor.course.other_students().iter();
     others.map(|student| (student.name.as_deref().unwrap_or_default(), student.solved)).collect()
 }
 
@@ -42,18 +42,18 @@ fn a_second_student_starts_afresh_and_the_first_gets_her_work_back() {
     tab.send(LessonAction::Next);
     type_line(&mut tab, "kill S1");
     start_afresh(&mut tab, "Carl");
-    assert_eq!((tab.model.open_lesson().at.actions, list_others(&tab)), (0, vec![("Ann", 1)]));
+    assert_eq!((tab.model.open_lesson().at().actions, list_others(&tab)), (0, vec![("Ann", 1)]));
     tab.send(LessonAction::Back);
     tab.reload();
     tab.send(Input::HomeworkShown(8));
-    assert_eq!((tab.model.open_lesson().at.actions, find_sender(&tab)), (0, None));
+    assert_eq!((tab.model.open_lesson().at().actions, find_sender(&tab)), (0, None));
     type_line(&mut tab, "timeout S3");
     tab.send(LessonAction::Next);
     assert_eq!(find_sender(&tab), Some(("Carl".into(), 7)));
 
     tab.send(HandInAction::SwitchStudent(Some(0)));
     assert_eq!((find_sender(&tab), list_others(&tab)), (Some(("Ann".into(), 7)), vec![("Carl", 1)]));
-    assert_eq!(tab.model.open_lesson().at.actions, 1, "her attempt is back");
+    assert_eq!(tab.model.open_lesson().at().actions, 1, "her attempt is back");
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn the_first_students_other_tabs_and_places_give_the_second_nothing() {
     tab.click_link("#scenario=crash");
     tab.send(HandInAction::SwitchStudent(None));
     tab.go_back();
-    assert_eq!((tab.model.open_lesson().at.actions, is_solved(&tab, "elect-s3")), (0, false));
+    assert_eq!((tab.model.open_lesson().at().actions, is_solved(&tab, "elect-s3")), (0, false));
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_backup_keeps_all_students_apart() {
     ] {
         for _ in 0..2 {
             drop_file(tab, "backup.txt", &backup);
-            assert_eq!(tab.model.visitor.course.student.as_ref().unwrap().identities[""], name);
+            assert_eq!(tab.model.visitor.course.student().unwrap().identities[""], name);
             assert_eq!((&list_others(tab)[..], is_solved(tab, "elect-s3")), (others, false));
         }
     }

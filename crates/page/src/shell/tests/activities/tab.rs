@@ -202,7 +202,7 @@ impl Tab {
 
     /// Returns whether a round of *Be a server* waits for its cases.
     pub fn needs_cases(&self) -> bool {
-        self.model.page().practice().is_some() && matches!(self.model.visitor.course.bank, LoadState::Not)
+        self.model.page().practice().is_some() && matches!(self.model.visitor.course.bank(), LoadState::Not)
     }
 
     fn run_effect(&mut self, effect: Effect) {

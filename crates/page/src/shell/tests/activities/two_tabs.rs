@@ -346,7 +346,7 @@ fn check_stored_work_is_shown(tab: &mut Tab) {
             playable
         );
         let progress = Progress::read(&tab.storage.get("progress").unwrap_or_default());
-        assert!(tab.model.visitor.course.progress.has_same_codes(&progress));
+        assert!(tab.model.visitor.course.progress().has_same_codes(&progress));
     }
 }
 

@@ -8,12 +8,12 @@ use crate::model::action::ToolAction;
 fn doing_the_task_reaches_the_goal() {
     let mut model = lesson("make-one-lead");
     learn(&mut model, LessonAction::Skip);
-    assert_eq!(model.open_lesson().at.reached, None);
+    assert_eq!(model.open_lesson().at().reached, None);
     enter_line(&mut model, "timeout S4");
-    assert_eq!(model.open_lesson().at.actions, 1);
+    assert_eq!(model.open_lesson().at().actions, 1);
     assert!(!model.page().is_away(), "this is what the step asks for");
     enter_line(&mut model, "run until leader S4");
-    assert!(matches!(model.open_lesson().at.reached, Some(Ok((grade, None))) if grade.actions == 1));
+    assert!(matches!(model.open_lesson().at().reached, Some(Ok((grade, None))) if grade.actions == 1));
     assert_eq!(step_outcome(&model, "make-one-lead"), Some(StepOutcome::Right));
     assert!(!model.run().timeline.playback().playing, "play stops where the goal is reached");
 }
@@ -30,7 +30,7 @@ fn the_next_step_continues_from_the_solution() {
     assert_eq!(model.run().timeline.now(), straight.run().timeline.now());
     assert_eq!(model.run().timeline.player().recording(), straight.run().timeline.player().recording());
     learn(&mut model, LessonAction::Back);
-    assert_eq!(model.open_lesson().at.step, 3);
+    assert_eq!(model.open_lesson().at().step, 3);
     learn(&mut model, LessonAction::Skip);
     assert!(model.run().timeline.frame().cluster.machines.values().all(|machine| machine.host.is_some()));
 }
@@ -45,7 +45,7 @@ fn acting_outside_a_task_takes_over_the_run_until_the_learner_returns() {
     assert_eq!(model.run().name, "Leader election, step 2");
     assert!(model.effects.contains(&Effect::SaveRun), "the run is the reader's own, and is kept");
     learn(&mut model, LessonAction::ComeBack);
-    assert!(!model.page().is_away() && model.open_lesson().at.shown);
+    assert!(!model.page().is_away() && model.open_lesson().at().shown);
     assert_eq!(model.run().timeline.now(), there);
     assert!(model.run().timeline.frame().cluster.machines.values().all(|machine| machine.host.is_some()));
     learn(&mut model, LessonAction::TakeOver);
@@ -63,16 +63,16 @@ fn a_solved_challenge_gives_a_code_that_can_be_verified() {
         console_lines(&model)
     );
     enter_line(&mut model, "timeout S3");
-    play_until(&mut model, |model| model.open_lesson().at.reached.is_some());
-    let Some(Ok((grade, Some(code)))) = &model.open_lesson().at.reached else {
-        panic!("{:?}", model.open_lesson().at)
+    play_until(&mut model, |model| model.open_lesson().at().reached.is_some());
+    let Some(Ok((grade, Some(code)))) = &model.open_lesson().at().reached else {
+        panic!("{:?}", model.open_lesson().at())
     };
     assert_eq!(grade.actions, 1);
     let code = Code::read(code).unwrap();
-    let challenge = &model.open_lesson().sheet.as_ref().unwrap().challenge;
+    let challenge = &model.open_lesson().sheet().unwrap().challenge;
     assert!(code.is_for(challenge));
     assert_eq!(challenge.grade(&code.acts, code.end).map(|grade| grade.actions), Ok(1));
-    assert!(model.visitor.course.progress.solution("elect-s3").is_some());
+    assert!(model.visitor.course.progress().solution("elect-s3").is_some());
 }
 
 #[test]
@@ -82,19 +82,19 @@ fn too_many_actions_fail_a_goal_until_the_past_is_changed() {
     for _ in 0..6 {
         enter_line(&mut model, "heal");
     }
-    let solution = model.open_lesson().sheet.as_ref().unwrap().task.solution.clone();
+    let solution = model.open_lesson().sheet().unwrap().task.solution.clone();
     solution.lines().for_each(|line| enter_line(&mut model, line));
     learn(&mut model, LessonAction::Skip);
     assert!(
-        matches!(&model.open_lesson().at.reached, Some(Err(why)) if why.contains("are allowed")),
+        matches!(&model.open_lesson().at().reached, Some(Err(why)) if why.contains("are allowed")),
         "{:?}",
-        model.open_lesson().at
+        model.open_lesson().at()
     );
     learn(&mut model, LessonAction::Again);
     learn(&mut model, LessonAction::Skip);
     solution.lines().for_each(|line| enter_line(&mut model, line));
     learn(&mut model, LessonAction::Skip);
-    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
+    assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{:?}", model.open_lesson().at());
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_solved_task_leaves_a_tool_with_fields_open() {
     update(&mut model, ToolAction::Open(Tool::Events));
     update(&mut model, LessonAction::Skip);
     assert_eq!(
-        (model.open_lesson().at.reached.is_some(), model.place.screen.tool()),
+        (model.open_lesson().at().reached.is_some(), model.place.screen.tool()),
         (true, Some(Tool::Events))
     );
 }

@@ -17,10 +17,10 @@ fn a_request_is_answered_without_play() {
     let mut model = open(Link::lesson("01-one-server", Some("one-server-one-store")));
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "SET x 1");
-    assert_eq!(model.open_lesson().at.reached, None);
+    assert_eq!(model.open_lesson().at().reached, None);
     let wall = watch_answer(&mut model);
     assert!((300_000.0..8_000_000.0).contains(&wall), "{wall} µs");
-    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
+    assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{:?}", model.open_lesson().at());
     assert!(model.open_lesson().task().unwrap().then.as_ref().unwrap().contains("S1 did what you asked"));
 }
 
@@ -31,7 +31,7 @@ fn playback_pauses_after_the_reply_even_if_the_goal_is_unmet() {
     enter_line(&mut model, "GET x");
     watch_answer(&mut model);
     assert!(model.run().timeline.frame().cluster.clients.values().all(|client| client.open.is_none()));
-    assert_eq!(model.open_lesson().at.reached, None);
+    assert_eq!(model.open_lesson().at().reached, None);
     let leader = model.run().timeline.frame().cluster.leader().unwrap();
     enter_line(&mut model, &format!("kill {leader}"));
     watch_answer(&mut model);
@@ -53,7 +53,7 @@ fn an_action_during_playback_applies_at_the_displayed_time() {
     assert_eq!(model.run().timeline.now(), there, "nothing is skipped");
     assert!(there.0 < begin.0 + 10_000, "{there:?}");
     assert_eq!(model.place.screen.notice, None, "no other future was seen, so none is left behind");
-    assert_eq!(model.open_lesson().at.actions, 2);
+    assert_eq!(model.open_lesson().at().actions, 2);
 }
 
 #[test]
@@ -86,10 +86,10 @@ fn manual_deliveries_animate_in_turn_and_finish_before_the_next_line() {
     let mut model = open(Link::lesson("08-repairing-logs", Some("until-they-agree")));
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "settle");
-    assert_eq!(model.open_lesson().at.reached, None, "the messages are still on their way");
+    assert_eq!(model.open_lesson().at().reached, None, "the messages are still on their way");
     let wall = watch_answer(&mut model);
     assert!(wall > 1_000_000.0, "{wall} µs");
-    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
+    assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{:?}", model.open_lesson().at());
 
     learn(&mut model, LessonAction::Again);
     learn(&mut model, LessonAction::Skip);
@@ -133,10 +133,10 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     press(&mut model, 1);
     press(&mut model, 1);
     update(&mut model, Command::Pressed(Statement::Kill(ServerId(1))));
-    assert_eq!(model.open_lesson().at.answer, AnswerState::Given(Some(1)));
+    assert_eq!(model.open_lesson().at().answer, AnswerState::Given(Some(1)));
     assert!(!model.page().is_away());
     watch(&mut model);
-    assert_eq!(model.open_lesson().at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
+    assert_eq!(model.open_lesson().at().answer, AnswerState::Told(Some(1), vec![true, false, false]));
 
     let mut model = lesson("nobody-leads-yet");
     learn(&mut model, LessonAction::Skip);
@@ -155,24 +155,24 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
         _ => None,
     };
     let mut model = open(Link::lesson("14-snapshots", None));
-    let steps = model.open_lesson().lesson.as_ref().unwrap().steps.len();
+    let steps = model.open_lesson().lesson().unwrap().steps.len();
     let step = (0..steps).find(|step| {
         learn(&mut model, LessonAction::Step(*step));
         question(&model).is_some()
     });
     let ask = question(&model).unwrap();
     let id = model.open_lesson().step().unwrap().id.clone();
-    let step_outcome = |model: &Model| model.visitor.course.progress.of("14-snapshots", &id);
+    let step_outcome = |model: &Model| model.visitor.course.progress().of("14-snapshots", &id);
 
     learn(&mut model, LessonAction::Number("two".into()));
     assert_eq!(
-        (&model.open_lesson().at.answer, step_outcome(&model)),
+        (&model.open_lesson().at().answer, step_outcome(&model)),
         (&AnswerState::Open, Some(StepOutcome::Seen))
     );
     learn(&mut model, LessonAction::Number("977".into()));
     watch(&mut model);
-    let AnswerState::Told(None, happened) = model.open_lesson().at.answer.clone() else {
-        panic!("{:?}", model.open_lesson().at)
+    let AnswerState::Told(None, happened) = model.open_lesson().at().answer.clone() else {
+        panic!("{:?}", model.open_lesson().at())
     };
     assert_eq!(step_outcome(&model), Some(StepOutcome::Wrong));
 
@@ -181,7 +181,7 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
     learn(&mut model, LessonAction::Step(step.unwrap()));
     learn(&mut model, LessonAction::Number(format!(" {number} ")));
     watch(&mut model);
-    assert_eq!(model.open_lesson().at.answer, AnswerState::Told(Some(right), happened));
+    assert_eq!(model.open_lesson().at().answer, AnswerState::Told(Some(right), happened));
 }
 
 #[test]
@@ -202,7 +202,9 @@ fn requests_are_answered_after_taking_over_a_run() {
 fn every_task_can_be_solved_without_pressing_play() {
     let mut model = new_model();
     learn(&mut model, LessonAction::Show);
-    let LoadState::Here(index) = model.visitor.course.index.clone() else { panic!("the list did not come") };
+    let LoadState::Here(index) = model.visitor.course.index().clone() else {
+        panic!("the list did not come")
+    };
     let mut tasks = 0;
     for listed in index.lessons.iter().step_by(long_runs::sized(5, 1)) {
         let mut model = open(Link::lesson(&listed.id, None));
@@ -227,9 +229,9 @@ fn every_task_can_be_solved_without_pressing_play() {
             }
             let context = format!("{}, {}: {acts:?}", listed.id, listed.steps[step]);
             assert!(
-                matches!(model.open_lesson().at.reached, Some(Ok(_))),
+                matches!(model.open_lesson().at().reached, Some(Ok(_))),
                 "{context}: {:?}",
-                model.open_lesson().at
+                model.open_lesson().at()
             );
             tasks += 1;
         }
@@ -260,13 +262,13 @@ fn picked_servers_are_right_only_if_they_are_exactly_the_answer() {
 fn a_dial_that_is_turned_too_little_leaves_its_goal_unmet() {
     let mut model = open(Link::lesson("03-split-votes", Some("turn-the-dial")));
     let dial = model.open_lesson().task().unwrap().dial.clone().unwrap();
-    assert!(model.open_lesson().at.unmet_goals.is_empty(), "nothing was tried yet");
+    assert!(model.open_lesson().at().unmet_goals.is_empty(), "nothing was tried yet");
     enter_line(&mut model, &dial.line(&dial.values[1]));
     watch_answer(&mut model);
-    assert_eq!(model.open_lesson().at.unmet_goals, [0]);
+    assert_eq!(model.open_lesson().at().unmet_goals, [0]);
     enter_line(&mut model, &dial.line(dial.values.last().unwrap()));
     watch_answer(&mut model);
-    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
+    assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{:?}", model.open_lesson().at());
 }
 
 #[test]
@@ -287,5 +289,5 @@ fn a_request_in_a_challenge_is_answered_even_if_it_comes_too_early() {
     enter_line(&mut model, "SET x 2");
     watch_answer(&mut model);
     assert!(model.run().timeline.frame().cluster.clients.values().all(|client| client.open.is_none()));
-    assert_eq!(model.open_lesson().at.reached, None);
+    assert_eq!(model.open_lesson().at().reached, None);
 }

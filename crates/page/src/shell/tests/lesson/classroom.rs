@@ -87,19 +87,19 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
     let stops = stops(90);
     for (position, stop) in stops.iter().enumerate() {
         assert_eq!(
-            (model.page().lesson().map(|lesson| &lesson.link), &model.open_lesson().error),
-            (Some(stop), &None),
+            (model.page().lesson().map(|lesson| lesson.link()), model.open_lesson().error()),
+            (Some(stop), None),
             "it must exist"
         );
         assert_eq!(model.page().lecture_position(), Some(position));
         let mut last = model.open_lesson().clone();
         for _ in 0..8 {
-            if model.page().lesson().map(|lesson| &lesson.link) == Some(stop) {
+            if model.page().lesson().map(|lesson| lesson.link()) == Some(stop) {
                 last = model.open_lesson().clone();
                 press_in_field(&mut model, "PageDown");
             }
         }
-        assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
+        assert!(!last.is_asking() && (last.task().is_none() || last.at().reached.is_some()), "{stop:?}");
     }
     assert_eq!(
         (model.open_lesson().has_ended_plan(), model.surface.is_presenting),
@@ -113,7 +113,7 @@ fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
     let mut model = new_model();
     send(&mut model, Msg::linked(stops(45)[12].append_to("#plan=45")));
     let offered = |model: &Model| {
-        (model.open_lesson().at.is_improvised, way_on(&model.run_page()).map(|(label, _)| label))
+        (model.open_lesson().at().is_improvised, way_on(&model.run_page()).map(|(label, _)| label))
     };
     while model.page().is_asking() {
         press_in_field(&mut model, "PageDown");
@@ -178,7 +178,7 @@ fn a_plan_survives_a_reload_and_a_detour() {
     send(&mut model, Msg::linked("#lesson=03-split-votes".into()));
     for stop in [&stops[5], &stops[4]] {
         press_in_field(&mut model, "PageUp");
-        assert_eq!(model.page().lesson().map(|lesson| &lesson.link), Some(stop));
+        assert_eq!(model.page().lesson().map(|lesson| lesson.link()), Some(stop));
     }
     send(&mut model, Msg::linked("#plan=60".into()));
     assert!(model.place.screen.notice.unwrap().text.contains("#plan=45"));
@@ -203,14 +203,14 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
         assert_eq!(address, own_link() + "&lesson=01-one-server&step=first");
         assert_eq!(
             (
-                &*model.open_lesson().lesson.as_ref().unwrap().title,
+                &*model.open_lesson().lesson().unwrap().title,
                 model.run().timeline.frame().cluster.machines.len()
             ),
             ("Mine", 3)
         );
         send(&mut model, Action::Lesson(LessonAction::Explain("glossary", "term".into())));
         assert!(
-            matches!(&model.visitor.course.glossary, LoadState::Here(words) if words.contains_key("term"))
+            matches!(model.visitor.course.glossary(), LoadState::Here(words) if words.contains_key("term"))
         );
         send(&mut model, Action::Share(ShareAction::Show));
         assert_eq!(model.place.screen.sharing.fragment(), address);
@@ -251,11 +251,11 @@ fn neither_share_nor_the_address_gives_students_what_is_private() {
 fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addresses() {
     let mut model = new_model();
     send(&mut model, Msg::linked("#lesson=02-leader-election".into()));
-    let progress = model.visitor.course.progress.write();
+    let progress = model.visitor.course.progress().write();
     send(&mut model, Msg::linked("#live".into()));
     assert!(model.services.live.is_some());
     let effects = send(&mut model, Msg::linked(own_link() + "&lesson=01-one-server&step=second"));
-    assert_eq!((model.services.live.is_none(), model.open_lesson().at.step), (true, 1));
+    assert_eq!((model.services.live.is_none(), model.open_lesson().at().step), (true, 1));
     for effect in effects {
         assert!(!matches!(&effect, Effect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
         assert!(
@@ -265,7 +265,7 @@ fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addres
     }
     send(&mut model, Msg::linked("#live".into()));
     assert!(model.services.drafts.is_none() && model.page().lesson().is_none());
-    assert_eq!(model.visitor.course.progress.write(), progress);
+    assert_eq!(model.visitor.course.progress().write(), progress);
 }
 
 #[test]
@@ -319,8 +319,8 @@ fn the_clicker_submits_the_servers_that_are_picked() {
         picks.iter().for_each(|id| learn(&mut model, LessonAction::Pick(ServerId(*id))));
         press_in_field(&mut model, "PageDown");
         learn(&mut model, LessonAction::Skip);
-        assert_eq!(model.open_lesson().at.answer, AnswerState::Told(choice, vec![false, false, true]));
-        assert_eq!(model.open_lesson().at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
+        assert_eq!(model.open_lesson().at().answer, AnswerState::Told(choice, vec![false, false, true]));
+        assert_eq!(model.open_lesson().at().picked.is_some(), choice.is_some(), "an empty pick is no answer");
     }
 }
 
@@ -353,7 +353,7 @@ fn a_link_finds_a_step_in_any_script() {
         [("elecci%C3%B3n", 1), ("cafe%CC%81-noir", 2), ("cafenoir", 2), ("%E9%80%89%E4%B8%BE", 3)]
     {
         assert_eq!(
-            open_own(&[steps], &format!("&lesson=l0&step={name}")).open_lesson().at.step,
+            open_own(&[steps], &format!("&lesson=l0&step={name}")).open_lesson().at().step,
             step,
             "{name}"
         );

@@ -20,7 +20,7 @@ fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
     let mut model = open(Link::challenge(id));
     learn(&mut model, LessonAction::Skip);
     for (label, target) in presses {
-        let controls = model.open_lesson().at.outlook.controls.clone();
+        let controls = model.open_lesson().at().outlook.controls.clone();
         let mut targets = controls.iter().filter(|it| it.label == *label).flat_map(|it| &it.targets);
         let found = targets.find(|(name, _)| name.starts_with(target));
         for statement in &found.unwrap_or_else(|| panic!("{label} {target}: {controls:?}")).1 {
@@ -28,7 +28,7 @@ fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
         }
         learn(&mut model, LessonAction::Skip);
     }
-    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{id}: {:?}", model.open_lesson().at);
+    assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{id}: {:?}", model.open_lesson().at());
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn a_refused_action_lets_the_effect_of_the_earlier_one_play_on() {
     play_until(&mut model, |model| !model.run().timeline.playback().playing);
     enter_line(&mut model, "add S5");
     watch(&mut model);
-    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
+    assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{:?}", model.open_lesson().at());
 }
 
 #[test]
@@ -115,12 +115,12 @@ fn only_a_task_whose_solution_writes_crashes_or_splits_has_the_action_buttons() 
 #[test]
 fn next_plays_the_remaining_notes_before_it_leaves_the_step() {
     let mut model = open(Link::lesson("08-repairing-logs", Some("one-entry-back")));
-    let step = model.open_lesson().at.step;
+    let step = model.open_lesson().at().step;
     let notes = model.open_lesson().step().unwrap().cues.clone().unwrap();
     let mut seen = Vec::new();
-    while model.open_lesson().at.step == step {
+    while model.open_lesson().at().step == step {
         play_until(&mut model, |model| !model.run().timeline.playback().playing);
-        seen.extend(model.open_lesson().at.remark.clone());
+        seen.extend(model.open_lesson().at().remark.clone());
         update(&mut model, Action::GoToStop(Direction::Onward));
     }
     assert!(notes.len() > 1);
@@ -190,8 +190,8 @@ fn describe_derived(model: &mut Model) -> String {
     let sets = has_line(|line| matches!(line, Line::Act(Statement::Set(_))));
     let buttons = (needs_action_buttons(task.actions()), requests::delivery_statements(task), waits, sets);
     let write = requests::task_write(lesson).map(|(_, command)| command);
-    let layout = (lesson.at.subject, lesson.at.shows_logs);
-    format!("{:#?}", (&lesson.at.outlook, buttons, write, layout, task.count_first_actions()))
+    let layout = (lesson.at().subject, lesson.at().shows_logs);
+    format!("{:#?}", (&lesson.at().outlook, buttons, write, layout, task.count_first_actions()))
 }
 
 #[test]
@@ -211,11 +211,11 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
         learn(&mut model, msg);
     }
     model.with_lesson(lessons::steps::show_outcome);
-    assert_eq!(model.open_lesson().at.solution, SolutionState::Closed);
+    assert_eq!(model.open_lesson().at().solution, SolutionState::Closed);
     enter_line(&mut model, "timeout S3");
     watch(&mut model);
-    let Some(Ok((_, Some(code)))) = &model.open_lesson().at.reached else {
-        panic!("{:?}", model.open_lesson().at)
+    let Some(Ok((_, Some(code)))) = &model.open_lesson().at().reached else {
+        panic!("{:?}", model.open_lesson().at())
     };
     let mut withheld = course();
     withheld.withhold_solutions();
@@ -226,5 +226,5 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
     for msg in [LessonAction::Skip, LessonAction::Next] {
         learn(&mut presented, msg);
     }
-    assert_eq!(presented.open_lesson().at.solution, SolutionState::Closed);
+    assert_eq!(presented.open_lesson().at().solution, SolutionState::Closed);
 }

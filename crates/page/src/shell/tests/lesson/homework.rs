@@ -27,7 +27,7 @@ fn homework_leads_through_its_challenges_and_back_to_a_skipped_one() {
     enter_line(&mut model, "timeout S2");
     assert_eq!(press_next(&mut model), Some(1));
     assert_eq!(press_next(&mut model), None);
-    assert_eq!(homework::count_solved(&model.open_lesson().homework, &model.visitor.course), 1);
+    assert_eq!(homework::count_solved(model.open_lesson().homework(), &model.visitor.course), 1);
     update(&mut model, Msg::linked("#challenge=everybody-wins".into()));
     assert_eq!(model.open_lesson().homework_position(), None);
 }
@@ -46,7 +46,7 @@ fn the_address_and_a_shared_link_keep_the_homework() {
 fn a_faulty_name_does_not_block_the_other_challenges() {
     assert_eq!(read_homework(&Parameters::parse("#homework=a%2Cb,%20c,,a,../d,e).")), ["a", "b", "c", "e"]);
     let mut model = open_address("#homework=no-such,elect-s3");
-    assert!(model.open_lesson().error.is_some());
+    assert!(model.open_lesson().error().is_some());
     assert_eq!(press_next(&mut model), Some(1));
-    assert_eq!(model.open_lesson().error, None);
+    assert_eq!(model.open_lesson().error(), None);
 }

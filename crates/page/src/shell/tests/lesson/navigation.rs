@@ -35,13 +35,13 @@ fn a_failed_load_can_be_retried() {
     let file = "05-replication".to_string();
     for text in [Err("the network does not answer".into()), Ok("<!doctype html>".into()), Ok("{}".into())] {
         update(&mut model, Reply::CourseFile { file: file.clone(), text });
-        assert!(model.open_lesson().error.is_some() && model.open_lesson().lesson.is_none());
+        assert!(model.open_lesson().error().is_some() && model.open_lesson().lesson().is_none());
         model.effects.clear();
         update(&mut model, LessonAction::Retry);
         assert!(model.effects.contains(&Effect::Learn(LessonEffect::Fetch(file.clone()))));
     }
     serve_requested_files(&mut model);
-    assert!(model.open_lesson().lesson.is_some());
+    assert!(model.open_lesson().lesson().is_some());
     learn(&mut model, LessonAction::Leave);
     assert!(model.page().lesson().is_none());
 }
@@ -66,9 +66,9 @@ fn page_keys_move_by_lesson_step_or_else_by_event() {
     assert_ne!(model.run().timeline.frame().event, before);
     let mut model = lesson("nobody-leads-yet");
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert_eq!(model.open_lesson().at.step, 1);
+    assert_eq!(model.open_lesson().at().step, 1);
     update(&mut model, Action::GoToStop(Direction::Back));
-    assert_eq!(model.open_lesson().at.step, 0);
+    assert_eq!(model.open_lesson().at().step, 0);
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn one_key_presents_a_whole_step() {
     let mut model = lesson("nobody-leads-yet");
     update(&mut model, PageAction::Present);
     let mut turns = 0;
-    while model.open_lesson().at.step == 0 {
+    while model.open_lesson().at().step == 0 {
         update(&mut model, Action::GoToStop(Direction::Onward));
         turns += 1;
     }
@@ -87,10 +87,10 @@ fn one_key_presents_a_whole_step() {
 fn a_link_opens_its_step_and_an_empty_one_leaves() {
     let fragment = "#lesson=02-leader-election&step=why-a-majority".to_string();
     let mut model = open_address(&fragment);
-    assert_eq!(model.open_lesson().at.step, 2);
+    assert_eq!(model.open_lesson().at().step, 2);
     assert!(model.shows_only_course());
     update(&mut model, Msg::linked("#lesson=02-leader-election&step=question-1".into()));
-    assert_eq!(model.open_lesson().at.step, 5);
+    assert_eq!(model.open_lesson().at().step, 5);
     update(&mut model, Msg::linked(String::new()));
     assert!(model.page().lesson().is_none());
 }

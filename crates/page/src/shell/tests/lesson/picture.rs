@@ -126,7 +126,7 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
                 }
                 play_until(&mut model, |model| !model.run().timeline.playback().playing);
             }
-            assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
+            assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
             solved += 1;
         }
     }
@@ -171,7 +171,12 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
                     update(&mut model, Command::Pressed(statement));
                 }
                 watch(&mut model);
-                assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
+                assert!(
+                    matches!(model.open_lesson().at().reached, Some(Ok(_))),
+                    "{}, {}",
+                    lesson.id,
+                    step.id
+                );
                 solutions.push(task.solution.clone());
             }
         }

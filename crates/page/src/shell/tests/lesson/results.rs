@@ -55,13 +55,13 @@ fn copying_a_code_says_whether_it_worked() {
     }
     update(&mut model, LessonAction::CopyCode);
     update(&mut model, Reply::Copied(true));
-    assert_eq!(model.open_lesson().at.copy_status, Some("Copied."));
+    assert_eq!(model.open_lesson().at().copy_status, Some("Copied."));
 }
 
 #[test]
 fn a_solved_challenge_shows_the_code_of_its_best_solution_again() {
     let earlier =
-        |model: &Model| model.open_lesson().earlier_solution(&model.visitor.course.progress).cloned();
+        |model: &Model| model.open_lesson().earlier_solution(model.visitor.course.progress()).cloned();
     let solve = |model: &mut Model, lines: &[&str]| {
         lines.iter().for_each(|line| enter_line(model, line));
         assert_eq!(earlier(model), None, "the attempt has a code of its own");

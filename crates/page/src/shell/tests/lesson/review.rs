@@ -30,22 +30,22 @@ fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     let mut first = open(Link::lesson("03-split-votes", Some("question-2")));
     press(&mut first, 1);
     learn(&mut first, Input::Today(1));
-    assert!(first.visitor.course.review_state.review.is_none(), "not in the same visit");
+    assert!(first.visitor.course.review_state().review.is_none(), "not in the same visit");
 
-    let mut second = visit(first.visitor.course.progress.write(), 1);
+    let mut second = visit(first.visitor.course.progress().write(), 1);
     learn(&mut second, LessonAction::OpenReview);
     assert!(second.open_lesson().step().unwrap().html.contains("S4 voted for S3"));
     press(&mut second, 3); // The first visit's wrong answer, under its new name.
     learn(&mut second, LessonAction::Again);
     press(&mut second, 2); // Right, but only at the second attempt.
 
-    let mut third = visit(second.visitor.course.progress.write(), 2);
+    let mut third = visit(second.visitor.course.progress().write(), 2);
     learn(&mut third, LessonAction::OpenReview);
     assert!(third.open_lesson().is_asking());
     press(&mut third, 3);
-    assert!(visit(third.visitor.course.progress.write(), 3).visitor.course.review_state.review.is_none());
+    assert!(visit(third.visitor.course.progress().write(), 3).visitor.course.review_state().review.is_none());
 
-    let step = third.open_lesson().at.step;
+    let step = third.open_lesson().at().step;
     learn(&mut third, LessonAction::Step(step));
     assert!(
         third.open_lesson().step().unwrap().html.contains("S2 voted for S1"),
@@ -88,7 +88,7 @@ fn all_missed_questions_are_listed_and_asked_in_the_order_of_the_course() {
 fn continuation(progress: String) -> String {
     let model = visit(progress, 1);
     let index = data::index(&files()["index.json"]).unwrap();
-    let (lesson, step) = index.step_to_continue(&model.visitor.course.progress).unwrap();
+    let (lesson, step) = index.step_to_continue(model.visitor.course.progress()).unwrap();
     format!("{} {step}", lesson.id)
 }
 
@@ -108,10 +108,10 @@ fn the_course_continues_at_the_step_that_was_left() {
     }
 
     let mut later =
-        visit(model.visitor.course.progress.write() + "step 03-split-votes question-2 wrong\n", 1);
+        visit(model.visitor.course.progress().write() + "step 03-split-votes question-2 wrong\n", 1);
     learn(&mut later, LessonAction::OpenReview);
     assert!(later.open_lesson().is_asking());
-    let after_review = continuation(later.visitor.course.progress.write());
+    let after_review = continuation(later.visitor.course.progress().write());
     assert_eq!(after_review, "02-leader-election a-candidate-asks-for-votes");
 }
 
@@ -141,8 +141,8 @@ fn questions_that_no_longer_exist_are_passed_over() {
         steps.iter().fold(format!("{FILE_HEADER}\n"), |text, step| text + &format!("step {step} wrong\n"));
     for day in 0..3 {
         let model = visit(progress.clone(), day);
-        assert_eq!(model.visitor.course.progress.missed().count(), 3);
-        assert_eq!(model.visitor.course.review_state.review.as_ref().map(|review| review.step), Some(2));
+        assert_eq!(model.visitor.course.progress().missed().count(), 3);
+        assert_eq!(model.visitor.course.review_state().review.as_ref().map(|review| review.step), Some(2));
     }
 }
 
@@ -168,12 +168,12 @@ fn renaming_keeps_the_right_answer_of_every_question() {
             let Some(lesson) = rename_servers(&lesson, step, all) else { continue };
             renamed += 1;
             let mut model = page_fixture::open_lesson(Link::lesson("01-one-server", None));
-            model.open_lesson_mut().lesson = Some(lesson.into());
+            model.open_lesson_mut().set_lesson(lesson);
             [LessonAction::Step(step), LessonAction::Answer(None), LessonAction::Skip]
                 .into_iter()
                 .for_each(|next| learn(&mut model, next));
             let right = ask.choices.iter().map(|choice| choice.is_right).collect();
-            assert_eq!(model.open_lesson().at.answer, AnswerState::Told(None, right), "{}", original.title);
+            assert_eq!(model.open_lesson().at().answer, AnswerState::Told(None, right), "{}", original.title);
         }
     }
     println!("{renamed} of {all} questions are renamed");
@@ -192,7 +192,7 @@ fn the_daily_challenge_comes_from_the_finished_lessons() {
             let mut model =
                 page_fixture::in_new_tab(StartupInput { fragment, progress, ..StartupInput::default() });
             learn(&mut model, Input::Today(day));
-            model.open_lesson().sheet.as_ref().expect("it opens").challenge.id.clone()
+            model.open_lesson().sheet().expect("it opens").challenge.id.clone()
         };
         (20_000..20_007).map(of_day).collect::<BTreeSet<_>>().into_iter().collect()
     };
@@ -208,7 +208,7 @@ fn finishing_lessons_changes_the_daily_challenge_only_on_the_next_day() {
     let mut model = visit(String::new(), 20_000);
     for lesson in ["01-one-server", "02-leader-election"] {
         let finished = format!("{FILE_HEADER}\nstep {lesson} challenge seen\n");
-        std::rc::Rc::make_mut(&mut model.visitor.course).progress.take(&finished).unwrap();
+        std::rc::Rc::make_mut(&mut model.visitor.course).own_progress_mut().take(&finished).unwrap();
         assert_eq!(daily(&model), "outlive-two");
     }
     learn(&mut model, Input::Today(20_001));

@@ -21,14 +21,14 @@ fn present(link: Link) -> Model {
 fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
     let mut model = present(Link::lesson("05-replication", Some("on-its-way")));
     enter_line(&mut model, "kill S1");
-    assert!(model.page().is_away() && model.open_lesson().at.reached.is_none());
+    assert!(model.page().is_away() && model.open_lesson().at().reached.is_none());
     assert_eq!(model.run().timeline.frame().cluster.leader(), None);
     learn(&mut model, LessonAction::ComeBack);
     assert!(!model.page().is_away() && model.run().timeline.frame().cluster.leader().is_some());
 
     let mut model = present(Link::challenge("elect-s3"));
     enter_line(&mut model, "timeout S3");
-    assert_eq!((model.page().is_away(), model.open_lesson().at.actions), (false, 1));
+    assert_eq!((model.page().is_away(), model.open_lesson().at().actions), (false, 1));
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn the_answers_of_a_class_are_not_the_lecturers() {
     learn(&mut model, LessonAction::Answer(Some(0)));
     learn(&mut model, LessonAction::Skip);
     assert_eq!(slide::true_choices(model.open_lesson()).len(), 1);
-    assert_eq!(model.visitor.course.progress.of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
+    assert_eq!(model.visitor.course.progress().of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn the_clicker_stops_at_an_answers_reason_and_then_at_the_close_up() {
         update(&mut model, Action::GoToStop(direction));
         let lesson = model.open_lesson();
         (
-            lesson.at.step,
+            lesson.at().step,
             slide::true_choices(lesson).len(),
             slide::shows_reason(lesson),
             model.place.screen.tool(),
@@ -87,18 +87,18 @@ fn present_close_up() -> Model {
 #[test]
 fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
     let mut model = present_close_up();
-    let step = model.open_lesson().at.step;
+    let step = model.open_lesson().at().step;
     update(&mut model, InsideAction::SwitchGuessing);
     update(&mut model, Action::GoToStop(Direction::Back));
     update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!(
-        (model.open_lesson().at.step, model.run().inside.uncovered()),
+        (model.open_lesson().at().step, model.run().inside.uncovered()),
         (step, Some(0)),
         "the class guesses first"
     );
     let goes_on = (0..20).any(|_| {
         update(&mut model, Action::GoToStop(Direction::Onward));
-        model.open_lesson().at.step == step + 1
+        model.open_lesson().at().step == step + 1
     });
     assert!(goes_on);
 }
@@ -121,7 +121,7 @@ fn a_slide_has_its_own_close_up_again_after_a_what_if() {
 #[test]
 fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
     let mut model = present(Link::challenge("elect-s3"));
-    let sheet = model.open_lesson().sheet.clone().unwrap();
+    let sheet = model.open_lesson().sheet().cloned().unwrap();
     let has_texts = |model: &Model| {
         [&sheet.html, &sheet.task.hints[0]].map(|it| SpeakerNotes::of(&model.page()).notes.contains(it))
     };

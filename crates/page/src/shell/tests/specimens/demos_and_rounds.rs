@@ -52,9 +52,9 @@ fn a_round_reopens_with_its_answers() {
     let mut model = reload("round");
     update(&mut model, decide::deliver_bank());
     let round = model.page().practice().unwrap();
-    let answered = round.state.cases.iter().filter_map(|asked| Some((asked.number, asked.given?.is_right)));
+    let answered = round.state().cases.iter().filter_map(|asked| Some((asked.number, asked.given?.is_right)));
     assert_eq!(Vec::from_iter(answered), [(555, false), (322, false), (465, false)]);
-    assert_eq!(round.shown.as_ref().unwrap().case.number, 465);
+    assert_eq!(round.shown().unwrap().case.number, 465);
 }
 
 #[test]
@@ -63,6 +63,6 @@ fn progress_from_practice_is_read_from_its_file_and_from_the_browser() {
     update(&mut imported, open_file("progress.txt"));
     for model in [imported, reload("round")] {
         assert_ne!(model.visitor.course.practice().mastery, new_model().visitor.course.practice().mastery);
-        assert_eq!(model.visitor.course.progress.write(), specimen("f4a55bbd/progress.txt"));
+        assert_eq!(model.visitor.course.progress().write(), specimen("f4a55bbd/progress.txt"));
     }
 }

@@ -29,7 +29,7 @@ fn a_homework_link_opens_with_its_label_and_its_locks() {
     let addresses = specimen("23c7372b/addresses.txt");
     for (name, label) in [("number ", "Student number"), ("signs ", "Nº & 姓名, 100% (a+b=c?)")] {
         let model = page_fixture::at_address(addresses.lines().find_map(|it| it.strip_prefix(name)).unwrap());
-        let homework = &model.open_lesson().homework;
+        let homework = model.open_lesson().homework();
         assert_eq!(homework.label, label);
         assert_eq!(homework.challenges, ["elect-s3", "stop-the-service"]);
         assert!(model.visitor.locks.has(Lock::Hints) && model.visitor.locks.has(Lock::Solutions));
@@ -44,12 +44,12 @@ fn a_student_keeps_their_attempt_their_identities_and_their_browsers_mark() {
         storage.set(key.strip_prefix("raftarium:/:").unwrap(), text.as_str().unwrap());
     }
     let mut model = reload("identities");
-    assert_eq!(model.open_lesson().at.actions, 1);
+    assert_eq!(model.open_lesson().at().actions, 1);
     update(&mut model, Input::HomeworkShown(1));
     for effect in std::mem::take(&mut model.effects) {
         run_effect(&storage, &mut model, &effect).into_iter().for_each(|reply| _ = update(&mut model, reply));
     }
-    let mut homework = model.open_lesson().homework.clone();
+    let mut homework = model.open_lesson().homework().clone();
     let hand_in = make_hand_in(&homework, &model.visitor.course).unwrap();
     assert_eq!((&*hand_in.sender.identity, hand_in.sender.browser_mark), ("s-1024", 5_977_906_749_518_173));
     assert!(hand_in.challenges[0].1.is_some());
@@ -83,5 +83,5 @@ fn the_chart_reopens_with_its_range() {
 fn a_review_reopens_with_its_renamed_servers() {
     let model = reload("review");
     let Part::Ask(ask) = &model.open_lesson().step().unwrap().part else { panic!("no question") };
-    assert!(model.open_lesson().is_review && ask.html.contains("S2, S5"), "{}", ask.html);
+    assert!(model.open_lesson().is_review() && ask.html.contains("S2, S5"), "{}", ask.html);
 }

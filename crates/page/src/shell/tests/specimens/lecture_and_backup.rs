@@ -36,5 +36,5 @@ fn progress_keeps_its_answers_about_timers_the_disk_and_replies() {
     let mut model = new_model();
     update(&mut model, open_file("progress.txt"));
     assert_ne!(model.visitor.course.practice().mastery, new_model().visitor.course.practice().mastery);
-    assert_eq!(model.visitor.course.progress.write(), specimen("f4dc7ca0/progress.txt"));
+    assert_eq!(model.visitor.course.progress().write(), specimen("f4dc7ca0/progress.txt"));
 }

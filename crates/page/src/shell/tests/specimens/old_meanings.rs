@@ -129,14 +129,14 @@ fn an_own_lesson_plays_as_its_author_saw_it() {
         }
     }
     // Its scripts expect the old meanings. It was handed out without a list of misconceptions.
-    let mut faults = model.services.drafts.as_ref().unwrap().faults.clone();
+    let mut faults = model.services.drafts.as_ref().unwrap().faults().to_vec();
     faults.retain(|(_, _, message)| !message.contains("misconception"));
     assert_eq!(faults, []);
     let question = LessonAction::Open(LessonLink::lesson("locks", Some("a-split")));
     for msg in [question, LessonAction::Skip, LessonAction::Answer(Some(0)), LessonAction::Skip] {
         update(&mut model, Action::Lesson(msg));
     }
-    assert_eq!(model.open_lesson().at.answer, AnswerState::Told(Some(0), vec![true, false]));
+    assert_eq!(model.open_lesson().at().answer, AnswerState::Told(Some(0), vec![true, false]));
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn the_links_for_homework_a_result_and_a_puzzle_open() {
     let addresses = specimen("1884b4c1/addresses.txt");
     let visit =
         |name| open_address(addresses.lines().find_map(|line| line.strip_prefix(name)).unwrap().trim());
-    assert_eq!(visit("homework").open_lesson().homework.challenges, ["elect-s3", "stop-the-service"]);
+    assert_eq!(visit("homework").open_lesson().homework().challenges, ["elect-s3", "stop-the-service"]);
     let mut result = visit("result");
     update(&mut result, Input::JudgeNext);
     assert!(result.visitor.marking.results().unwrap().judgements[0].verdict.is_ok());

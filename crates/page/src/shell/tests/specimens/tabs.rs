@@ -82,7 +82,7 @@ pub(super) fn caption(model: &Model) -> &str {
 }
 
 fn open_step(model: &Model) -> String {
-    model.page().lesson().map(|lesson| &lesson.link).unwrap().fragment()
+    model.page().lesson().map(|lesson| lesson.link()).unwrap().fragment()
 }
 
 #[test]
@@ -149,14 +149,14 @@ fn a_run_without_captions_reopens_at_its_event() {
 #[test]
 fn a_question_reopens_with_its_answer() {
     let pressed = reload("plan");
-    assert_eq!(pressed.open_lesson().at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
-    assert_eq!(pressed.open_lesson().at.pressed_server, Some(ServerId(1)));
+    assert_eq!(pressed.open_lesson().at().answer, AnswerState::Told(Some(1), vec![true, false, false]));
+    assert_eq!(pressed.open_lesson().at().pressed_server, Some(ServerId(1)));
     let typed = reload("typed-answer");
-    assert_eq!(typed.open_lesson().at.answer, AnswerState::Told(Some(2), vec![false, false, true]));
-    assert_eq!(typed.open_lesson().at.typed.as_deref(), Some("3"));
+    assert_eq!(typed.open_lesson().at().answer, AnswerState::Told(Some(2), vec![false, false, true]));
+    assert_eq!(typed.open_lesson().at().typed.as_deref(), Some("3"));
     let picked = reload("picked-servers");
-    assert_eq!(picked.open_lesson().at.answer, AnswerState::Told(Some(1), vec![false, true]));
-    assert_eq!(picked.open_lesson().at.picked, Some([ServerId(4), ServerId(5)].into()));
+    assert_eq!(picked.open_lesson().at().answer, AnswerState::Told(Some(1), vec![false, true]));
+    assert_eq!(picked.open_lesson().at().picked, Some([ServerId(4), ServerId(5)].into()));
 }
 
 #[test]
@@ -172,14 +172,17 @@ fn a_plan_goes_on_from_its_step() {
 #[test]
 fn a_step_reopens_at_its_cue_point() {
     let model = reload("cue");
-    assert_eq!(model.open_lesson().at.remark.as_deref(), Some("No again: from 10 to 9"));
+    assert_eq!(model.open_lesson().at().remark.as_deref(), Some("No again: from 10 to 9"));
     assert_eq!((model.surface.is_presenting, model.run().timeline.playback().playing), (true, false));
 }
 
 #[test]
 fn a_challenge_reopens_with_its_hint_and_its_played_solution() {
     let model = reload("solution");
-    assert_eq!((model.open_lesson().at.hints, model.open_lesson().at.solution), (1, SolutionState::Played));
+    assert_eq!(
+        (model.open_lesson().at().hints, model.open_lesson().at().solution),
+        (1, SolutionState::Played)
+    );
     assert_eq!(model.run().timeline.frame().cluster.leader(), Some(ServerId(3)));
 }
 
@@ -188,7 +191,7 @@ fn homework_opens_with_its_order_and_its_locks() {
     let challenges = ["#challenge=elect-s3", "#challenge=two-leaders", "#challenge=outlive-two"];
     for (mut model, solved) in [(visit("homework"), 0), (reload("homework"), 1)] {
         assert!(model.visitor.locks.has(Lock::Hints) && model.visitor.locks.has(Lock::Solutions));
-        assert_eq!(model.visitor.course.progress.solution("elect-s3").is_some(), solved == 1);
+        assert_eq!(model.visitor.course.progress().solution("elect-s3").is_some(), solved == 1);
         for challenge in &challenges[solved..] {
             assert_eq!(open_step(&model), *challenge);
             press(&mut model, Direction::Onward);
@@ -207,7 +210,7 @@ fn a_result_link_opens_with_its_verdict() {
 #[test]
 fn progress_keeps_answers_reviews_and_solutions() {
     let model = reload("settings");
-    let progress = &model.visitor.course.progress;
+    let progress = model.visitor.course.progress();
     for step in ["nobody-leads-yet", "why-a-majority"] {
         assert_eq!(progress.of("02-leader-election", step), Some(StepOutcome::Wrong));
     }

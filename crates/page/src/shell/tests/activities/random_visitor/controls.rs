@@ -125,7 +125,7 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
 
 fn add_dialog(offers: &mut Offers, model: &Model, overlay: Overlay) {
     offers.add("Close", Action::Escape);
-    if matches!(overlay, Overlay::Library(_)) && model.visitor.course.progress.missed().next().is_some() {
+    if matches!(overlay, Overlay::Library(_)) && model.visitor.course.progress().missed().next().is_some() {
         match model.visitor.course.list_missed().first() {
             Some(review) => offers.add("Ask again", review.ask_again().into()),
             None => offers.add("List the missed questions", PracticeAction::LoadMissed.into()),
@@ -191,7 +191,7 @@ fn add_activity_buttons(offers: &mut Offers, model: &Model) {
     );
     offers.add_if(model.page().is_asking(), "Answer", Action::Lesson(LessonAction::Answer(Some(0))));
     offers.add_if(
-        model.page().lesson().is_some_and(|lesson| lesson.error.is_some()),
+        model.page().lesson().is_some_and(|lesson| lesson.error().is_some()),
         "Try again",
         Action::Lesson(LessonAction::Retry),
     );
@@ -323,7 +323,7 @@ fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
 
 fn add_task_buttons(offers: &mut Offers, model: &Model) {
     let Some(lesson) = model.page().lesson().filter(|lesson| lesson.is_staged()) else { return };
-    let (at, Some(task)) = (&lesson.at, lesson.task()) else { return };
+    let (at, Some(task)) = (lesson.at(), lesson.task()) else { return };
     for control in at.outlook.controls.iter() {
         for (target, statements) in control.targets.iter().filter(|(_, statements)| !statements.is_empty()) {
             let label = format!("{} {target}", control.label).trim_end().to_string();
@@ -339,7 +339,7 @@ fn add_task_buttons(offers: &mut Offers, model: &Model) {
     offers.add_if(at.actions > 0, "Reset", Action::Lesson(LessonAction::Again));
     if lesson.homework_position().is_some() {
         offers.add("Type a name", HandInAction::SetIdentity("Ann Lee".into()).into());
-        let has_code = homework::make_hand_in(&lesson.homework, &model.visitor.course).is_some();
+        let has_code = homework::make_hand_in(lesson.homework(), &model.visitor.course).is_some();
         offers.add_if(has_code, "Save as a file", HandInAction::Save.into());
     }
 }

@@ -312,10 +312,10 @@ impl Task {
         let lesson = model.page().lesson()?;
         Some(Task {
             means: lesson.task().filter(|_| lesson.is_staged())?.means.clone(),
-            challenge: lesson.sheet.as_ref().map(|sheet| sheet.challenge.clone()),
-            is_solved: lesson.at.reached.is_some(),
-            hints_shown: lesson.at.hints,
-            shows_solution: lesson.at.solution != SolutionState::Closed,
+            challenge: lesson.sheet().map(|sheet| sheet.challenge.clone()),
+            is_solved: lesson.at().reached.is_some(),
+            hints_shown: lesson.at().hints,
+            shows_solution: lesson.at().solution != SolutionState::Closed,
         })
     }
 }
@@ -339,7 +339,7 @@ impl CloseUp {
         let text = format!("{} {}", step.html, ask.html);
         let words = text.split(|letter: char| !letter.is_alphanumeric()).enumerate();
         let mentions = words.filter(|(_, word)| *word == server).map(|(position, _)| position).collect();
-        Some(CloseUp { address: lesson.link.fragment(), is_in_review: lesson.is_review, mentions })
+        Some(CloseUp { address: lesson.link().fragment(), is_in_review: lesson.is_review(), mentions })
     }
 }
 
@@ -388,7 +388,7 @@ impl Observation {
         Observation {
             place: Place {
                 id: model.visit.place().0,
-                step: model.page().lesson().map_or(0, |lesson| lesson.at.step),
+                step: model.page().lesson().map_or(0, |lesson| lesson.at().step),
             },
             activity,
             surface: match layout.surface {
@@ -413,7 +413,7 @@ impl Observation {
             is_in_lecture: model.place.lecture.is_on(),
             is_grouping: model.place.screen.parting,
             lacks_cases: model.page().practice().is_some()
-                && !matches!(model.visitor.course.bank, LoadState::Here(_)),
+                && !matches!(model.visitor.course.bank(), LoadState::Here(_)),
             stored_runs: tab.storage.runs().into_values().collect(),
             has_unsaved_work: model.page().has_unsaved_work(),
             description: describe(model),

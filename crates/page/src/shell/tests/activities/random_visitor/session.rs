@@ -151,7 +151,7 @@ impl Session {
     /// Sends what the views of the hand-in and of the marks send by themselves.
     fn send_requests_of_views(&mut self) {
         let is_homework = self.tab.model.page().lesson().is_some_and(|it| it.homework_position().is_some());
-        if is_homework && self.tab.model.visitor.course.student.is_none() {
+        if is_homework && self.tab.model.visitor.course.student().is_none() {
             self.tab.send(Input::HomeworkShown(1));
         }
         if self.tab.model.visitor.marking.results().is_some_and(|results| results.is_busy()) {
