@@ -159,7 +159,9 @@ pub(crate) fn enter(activity: &mut Activity, cx: &mut Context, direction: Direct
     let shows_answer = direction == Direction::Back && !cx.visitor.locks.has(Lock::Solutions);
     match activity {
         Activity::Run(run, role @ (Role::FreePlay | Role::Story(_))) => enter_run(run, role, cx, direction),
-        Activity::Run(run, Role::Lesson(_)) if cx.lecture.is_at_comparison() => show::finish(run),
+        Activity::Run(run, Role::Lesson(_)) if cx.lecture.is_at_comparison() => {
+            show::finish(&mut run.timeline)
+        }
         Activity::Run(run, Role::Lesson(lesson)) if shows_answer => steps::show_outcome(lesson, run, cx),
         Activity::Practice(round) if shows_answer => {
             controls::turn(Rc::make_mut(round), cx, Direction::Onward)

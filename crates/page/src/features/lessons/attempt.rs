@@ -61,7 +61,7 @@ fn play_to_end(lesson: &mut Rc<LessonState>, run: &Run, cx: &mut Context) -> Run
     sync::sync_lesson(lesson, &mut copy, &mut unseen);
     if runs_freely && lesson.at.reached.is_none() {
         let mut later = copy.clone();
-        consequence::let_time_pass(&mut later, lesson);
+        consequence::let_time_pass(&mut later.timeline, lesson);
         later.timeline.finish_segment();
         sync::sync_lesson(lesson, &mut later, &mut unseen);
         if lesson.at.reached.is_some() {

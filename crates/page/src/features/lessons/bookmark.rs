@@ -92,7 +92,7 @@ pub(crate) fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, 
         return false;
     }
     // The goal counts only from the end of the set-up.
-    show::finish(run);
+    show::finish(&mut run.timeline);
     run.timeline.wait_for(Vec::new());
     sync::sync_step(run, role, cx);
     run.timeline.restore(attempt.open.now, attempt.open.end);

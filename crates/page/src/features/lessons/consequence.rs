@@ -13,6 +13,7 @@ use crate::recording::Player;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{ClientId, Statement};
+use crate::timeline::Timeline;
 use crate::timeline::playback::{Pause, Playback};
 use crate::timeline::segment::{Segment, SegmentKind, preview_events};
 
@@ -112,39 +113,44 @@ fn has_settled(cluster: &Cluster) -> bool {
 }
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
-pub(crate) fn show_effect(run: &mut Run, lesson: &LessonState, statement: &Statement, before: EventId) {
-    let is_busy = run.timeline.playback().playing || run.timeline.is_batching();
+pub(crate) fn show_effect(
+    timeline: &mut Timeline,
+    lesson: &LessonState,
+    statement: &Statement,
+    before: EventId,
+) {
+    let is_busy = timeline.playback().playing || timeline.is_batching();
     if is_busy || lesson.lesson.is_none() && lesson.sheet.is_none() {
         return;
     }
     let goal = lesson.task().filter(|_| lesson.is_staged() && lesson.at.reached.is_none());
     let answer = AwaitedEffect::expected_for(statement);
-    let here = run.timeline.player().time_and_event_count();
+    let here = timeline.player().time_and_event_count();
     let (shows, events, end) = match answer {
         AwaitedEffect::Nothing => return,
         AwaitedEffect::Delivery => {
-            let done = run.timeline.player().events().iter().filter(|event| event.id > before);
+            let done = timeline.player().events().iter().filter(|event| event.id > before);
             (SegmentKind::Delivery, done.cloned().collect(), here)
         }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster
-            if stays_paused(run.timeline.playback(), run.timeline.player(), lesson, answer) =>
+            if stays_paused(timeline.playback(), timeline.player(), lesson, answer) =>
         {
             return;
         }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster => {
-            let (events, end) = play_ahead(run.timeline.player(), answer, goal);
+            let (events, end) = play_ahead(timeline.player(), answer, goal);
             (SegmentKind::ActionEffect, events, end)
         }
     };
     let rewind_to = (shows == SegmentKind::Delivery).then_some(before);
-    play(run, shows, &events, end, rewind_to);
+    play(timeline, shows, &events, end, rewind_to);
 }
 
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
-pub(crate) fn let_time_pass(run: &mut Run, lesson: &LessonState) {
-    prepare_for_action(run);
-    let (events, end) = play_ahead(run.timeline.player(), AwaitedEffect::Cluster, lesson.task());
-    play(run, SegmentKind::ActionEffect, &events, end, None);
+pub(crate) fn let_time_pass(timeline: &mut Timeline, lesson: &LessonState) {
+    prepare_for_action(timeline);
+    let (events, end) = play_ahead(timeline.player(), AwaitedEffect::Cluster, lesson.task());
+    play(timeline, SegmentKind::ActionEffect, &events, end, None);
 }
 
 /// Returns where the effect that is playing will end; `None` if none is playing.
@@ -156,24 +162,30 @@ pub(crate) fn find_end_of_effect(run: &Run) -> Option<Moment> {
 /// Goes on showing an effect that a reload or a refused action has interrupted.
 pub fn resume(run: &mut Run, shows: SegmentKind, end: Moment) {
     let events = preview_events(run.timeline.player(), end, MAX_EVENTS);
-    play(run, shows, &events, end, None);
+    play(&mut run.timeline, shows, &events, end, None);
 }
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.
-fn play(run: &mut Run, shows: SegmentKind, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
-    let here = run.timeline.player().time_and_event_count();
-    let segment = run.timeline.segment_mut().take().unwrap_or_else(|| Segment::empty(here));
+fn play(
+    timeline: &mut Timeline,
+    shows: SegmentKind,
+    events: &[Event],
+    end: Moment,
+    rewind_to: Option<EventId>,
+) {
+    let here = timeline.player().time_and_event_count();
+    let segment = timeline.segment_mut().take().unwrap_or_else(|| Segment::empty(here));
     if events.is_empty() {
-        *run.timeline.segment_mut() = Some(segment.cut_at(here));
+        *timeline.segment_mut() = Some(segment.cut_at(here));
         return;
     }
     if let Some(event) = rewind_to {
-        run.timeline.move_to_event(event);
+        timeline.move_to_event(event);
     }
-    let slowed = run.timeline.playback().slowdown();
-    *run.timeline.segment_mut() =
-        Some(Segment { end, kind: shows, ..segment }.paced(run.timeline.player().now(), events, slowed));
-    run.timeline.playback_mut().play();
+    let slowed = timeline.playback().slowdown();
+    *timeline.segment_mut() =
+        Some(Segment { end, kind: shows, ..segment }.paced(timeline.player().now(), events, slowed));
+    timeline.playback_mut().play();
 }
 
 /// Simulates a copy of the run until the awaited effect, or until the goal if that comes soon after. Returns the events
@@ -218,18 +230,18 @@ fn stays_paused(playback: &Playback, player: &Player, lesson: &LessonState, answ
 }
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.
-pub(crate) fn prepare_for_action(run: &mut Run) {
-    if !run.timeline.is_within_segment() {
+pub(crate) fn prepare_for_action(timeline: &mut Timeline) {
+    if !timeline.is_within_segment() {
         return;
     }
-    match run.timeline.segment_mut().take() {
+    match timeline.segment_mut().take() {
         Some(segment) if segment.kind == SegmentKind::ActionEffect => {
-            *run.timeline.segment_mut() = Some(segment.cut_at(run.timeline.player().time_and_event_count()));
-            run.timeline.playback_mut().pause(Pause::Waiting);
+            *timeline.segment_mut() = Some(segment.cut_at(timeline.player().time_and_event_count()));
+            timeline.playback_mut().pause(Pause::Waiting);
         }
         segment => {
-            *run.timeline.segment_mut() = segment;
-            run.timeline.finish_segment();
+            *timeline.segment_mut() = segment;
+            timeline.finish_segment();
         }
     }
 }

@@ -10,20 +10,21 @@ use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::script::line::Claim;
 use crate::sim::event::{Event, EventDetail, Trigger};
+use crate::timeline::Timeline;
 use crate::timeline::caption::most_important;
 use crate::words::{self, Weight};
 
 /// Returns the number of events before the step's segment.
-fn count_earlier_events(run: &Run) -> usize {
-    let Some((time, count)) = run.timeline.segment().map(|segment| segment.begin) else { return 0 };
-    let events = run.timeline.player().events();
+fn count_earlier_events(timeline: &Timeline) -> usize {
+    let Some((time, count)) = timeline.segment().map(|segment| segment.begin) else { return 0 };
+    let events = timeline.player().events();
     events.len().min(events.partition_point(|event| event.at < time) + count as usize)
 }
 
 /// Removes the marks of messages that were lost before the step began. While the clock is off, they never expire.
 pub(super) fn hide_earlier_losses(run: &mut Run) {
     let Some(oldest) = run.timeline.lost().iter().map(|mark| mark.at).min() else { return };
-    let earlier = &run.timeline.player().events()[..count_earlier_events(run)];
+    let earlier = &run.timeline.player().events()[..count_earlier_events(&run.timeline)];
     let mut lost = Vec::new();
     for detail in earlier.iter().rev().take_while(|event| event.at >= oldest).flat_map(|event| &event.news) {
         if let EventDetail::Lost(packet, _) = detail {
@@ -37,14 +38,14 @@ pub(super) fn hide_earlier_losses(run: &mut Run) {
 pub(super) fn caption_stop(run: &mut Run, lesson: &LessonState) {
     if let Some(violation) = find_violation(run, lesson).cloned() {
         run.timeline.describe_violation(&violation);
-    } else if let Some(event) = find_deciding_event(run).map(|event| event.id) {
+    } else if let Some(event) = find_deciding_event(&run.timeline).map(|event| event.id) {
         run.timeline.describe_event(event);
     }
 }
 
 /// Returns an invariant that the step has broken, preferably one that the step's scripts or conditions name.
 fn find_violation<'a>(run: &'a Run, lesson: &LessonState) -> Option<&'a Violation> {
-    let first = run.timeline.player().events().get(count_earlier_events(run))?.id;
+    let first = run.timeline.player().events().get(count_earlier_events(&run.timeline))?.id;
     let lines = list_lines(lesson);
     let is_named = |violation: &&Violation| {
         lines.iter().filter_map(claim_of).any(|it| *it == Claim::Violated(violation.invariant))
@@ -55,10 +56,10 @@ fn find_violation<'a>(run: &'a Run, lesson: &LessonState) -> Option<&'a Violatio
 
 /// Returns the event for which a `run until` has waited, or, while the clock is off, the most important event of the
 /// last statement. `None` if the script ends with a plain wait.
-fn find_deciding_event(run: &Run) -> Option<&Event> {
-    let events = run.timeline.player().events();
-    let latest = events.last().filter(|latest| latest.at == run.timeline.player().now())?;
-    if run.timeline.frame().cluster.settings.timers {
+fn find_deciding_event(timeline: &Timeline) -> Option<&Event> {
+    let events = timeline.player().events();
+    let latest = events.last().filter(|latest| latest.at == timeline.player().now())?;
+    if timeline.frame().cluster.settings.timers {
         return Some(latest).filter(|latest| words::weight(latest) != Weight::Dull);
     }
     let statement = events.iter().rposition(|event| matches!(event.trigger, Trigger::Act(_)))?;

@@ -6,21 +6,20 @@ use crate::features::lessons::controls;
 use crate::features::lessons::place::{Outlook, SolutionState};
 use crate::features::lessons::state::LessonState;
 use crate::lesson::means::default_client;
-use crate::model::run::Run;
 use crate::recording::Player;
 use crate::script::settings;
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
 /// Updates the outlook once the step's own playback is over.
-pub(super) fn sync_outlook(run: &mut Run, lesson: &mut Rc<LessonState>, is_over: bool) {
-    let is_clock_off = !run.timeline.player().checked().cluster.settings.timers;
-    if is_clock_off && is_over && run.timeline.playback().playing && run.timeline.player().next_at().is_none()
-    {
-        run.timeline.playback_mut().pause(Pause::Waiting);
-        run.timeline.remark(phrase!("clock.off").to_string());
+pub(super) fn sync_outlook(timeline: &mut Timeline, lesson: &mut Rc<LessonState>, is_over: bool) {
+    let is_clock_off = !timeline.player().checked().cluster.settings.timers;
+    if is_clock_off && is_over && timeline.playback().playing && timeline.player().next_at().is_none() {
+        timeline.playback_mut().pause(Pause::Waiting);
+        timeline.remark(phrase!("clock.off").to_string());
     }
-    let outlook = Outlook { is_clock_off, ..assess(run.timeline.player(), lesson).unwrap_or_default() };
+    let outlook = Outlook { is_clock_off, ..assess(timeline.player(), lesson).unwrap_or_default() };
     if lesson.at.outlook != outlook {
         Rc::make_mut(lesson).at.outlook = outlook;
     }

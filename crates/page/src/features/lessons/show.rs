@@ -4,6 +4,7 @@ use crate::features::lessons::stage::Moment;
 use crate::model::run::Run;
 use crate::recording::Player;
 use crate::sim::event::Event;
+use crate::timeline::Timeline;
 use crate::timeline::segment;
 
 /// Returns whether there is a segment that has not ended yet.
@@ -22,8 +23,8 @@ pub fn advance(run: &mut Run, wall: f64) -> bool {
 }
 
 /// Skips to the end of the segment.
-pub fn finish(run: &mut Run) {
-    run.timeline.finish_segment();
+pub fn finish(timeline: &mut Timeline) {
+    timeline.finish_segment();
 }
 
 /// Returns the events up to `end` by simulating a copy of the run.

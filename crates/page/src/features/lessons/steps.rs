@@ -32,6 +32,7 @@ use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::recording::Player;
 use crate::story::turning::stops::{Position, moment_of};
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::timeline::segment::Segment;
 use crate::words::language::phrase;
@@ -78,7 +79,7 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         LessonAction::CopyResultLink => return copy_code(lesson, cx, true),
         LessonAction::Pick(id) => return answers::toggle_pick(lesson, id),
         LessonAction::Sweep(id) => return answers::add_pick(lesson, id),
-        LessonAction::Wait => return consequence::let_time_pass(run, lesson),
+        LessonAction::Wait => return consequence::let_time_pass(&mut run.timeline, lesson),
         LessonAction::Next if let Some(link) = homework::next(lesson, &cx.visitor.course) => {
             Sequel::Open(link)
         }
@@ -99,7 +100,8 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
             return explain(lesson, cx, part);
         }
         LessonAction::Next if has_clicker || lesson.is_staged() && lesson.at.has_more_notes => {
-            advance_within_step(run, lesson, cx).unwrap_or_else(|| find_next(lesson, &cx.visitor.course))
+            advance_within_step(&mut run.timeline, lesson, cx)
+                .unwrap_or_else(|| find_next(lesson, &cx.visitor.course))
         }
         LessonAction::Next => find_next(lesson, &cx.visitor.course),
         // The clicker must find its way back from the run of a lecture's puzzle.
@@ -108,11 +110,11 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         }
         LessonAction::Back if has_clicker => {
             let cue = notes::find(run, Direction::Back);
-            go_back_within_step(run, lesson, cue).unwrap_or_else(|| go_back(lesson))
+            go_back_within_step(&mut run.timeline, lesson, cue).unwrap_or_else(|| go_back(lesson))
         }
         LessonAction::Back => go_back(lesson),
         LessonAction::Step(step) => Sequel::OpenStep(step),
-        LessonAction::Skip => return show::finish(run),
+        LessonAction::Skip => return show::finish(&mut run.timeline),
         LessonAction::Answer(choice) => answers::choose(lesson, choice),
         LessonAction::Number(text) => answers::type_number(lesson, &text),
         LessonAction::AnswerPicked => answers::answer_picked(lesson),
@@ -167,13 +169,17 @@ fn explain(lesson: &mut Rc<LessonState>, cx: &mut Context, part: Explanation) {
 
 /// Advances within a step: through its notes, and for a presenter's clicker on to its end, then to the answer or the
 /// solution. Returns `None` if nothing is left to show.
-fn advance_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) -> Option<Sequel> {
+fn advance_within_step(
+    timeline: &mut Timeline,
+    lesson: &mut Rc<LessonState>,
+    cx: &mut Context,
+) -> Option<Sequel> {
     let asks = matches!(lesson.step().map(|step| &step.part), Some(Part::Ask(_)));
     let at = &lesson.at;
     let is_unsolved = lesson.has_solution() && at.reached.is_none() && at.solution != SolutionState::Played;
-    match run.timeline.is_within_segment() {
-        true if run.timeline.playback().playing => run.timeline.play_on(None),
-        true => run.timeline.playback_mut().play(),
+    match timeline.is_within_segment() {
+        true if timeline.playback().playing => timeline.play_on(None),
+        true => timeline.playback_mut().play(),
         false if asks && at.answer == AnswerState::Open => return Some(answers::reveal(lesson)),
         false if is_unsolved => match assignment::decide_reveal(cx) {
             Reveal::Show => {
@@ -190,10 +196,14 @@ fn advance_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Con
 
 /// Undoes one press of a presenter's clicker: goes to the note before, or hides the answer or the solution. Returns
 /// `None` at the step's first stop. `cue` is the note before the playhead, if there is one.
-fn go_back_within_step(run: &mut Run, lesson: &mut Rc<LessonState>, cue: Option<Position>) -> Option<Sequel> {
-    let begin = run.timeline.segment()?.begin;
+fn go_back_within_step(
+    timeline: &mut Timeline,
+    lesson: &mut Rc<LessonState>,
+    cue: Option<Position>,
+) -> Option<Sequel> {
+    let begin = timeline.segment()?.begin;
     if let Some(cue) = cue.filter(|cue| *cue > begin) {
-        run.timeline.go_to_event(moment_of(cue));
+        timeline.go_to_event(moment_of(cue));
         return Some(Sequel::Nothing);
     }
     let at = &mut Rc::make_mut(lesson).at;
@@ -408,7 +418,7 @@ pub(super) fn load_step_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mu
     match build_step_run(lesson).and_then(|staged| open_staged_run(lesson, run, cx, &staged)) {
         Ok(()) if play && show::is_under_way(run) => run.timeline.playback_mut().play(),
         Ok(()) if play => {}
-        Ok(()) => show::finish(run),
+        Ok(()) => show::finish(&mut run.timeline),
         Err(why) => Rc::make_mut(lesson).error = Some(why),
     }
 }

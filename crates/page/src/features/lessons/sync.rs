@@ -22,6 +22,7 @@ use crate::recording::{Player, Timed};
 use crate::script::Line;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 
 /// Updates the step's state from the run.
@@ -59,7 +60,7 @@ fn sync_staged_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Contex
     }
     let at = &lesson.at;
     let (remark, actions) =
-        (latest_note(run), actions(run.timeline.player(), at.setup_statement_count).count());
+        (latest_note(&run.timeline), actions(run.timeline.player(), at.setup_statement_count).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
         let at = &mut Rc::make_mut(lesson).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
@@ -69,10 +70,10 @@ fn sync_staged_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Contex
         Rc::make_mut(lesson).at.has_more_notes = has_more_notes;
     }
     if is_over {
-        judge_answer(run, lesson, cx);
-        check_goal(run, lesson, cx);
+        judge_answer(&mut run.timeline, lesson, cx);
+        check_goal(&mut run.timeline, lesson, cx);
     }
-    outlook::sync_outlook(run, lesson, is_over);
+    outlook::sync_outlook(&mut run.timeline, lesson, is_over);
     let unmet = if is_over && !run.timeline.playback().playing {
         unmet_goals(run.timeline.player(), lesson)
     } else {
@@ -102,9 +103,9 @@ fn unmet_goals(player: &Player, lesson: &LessonState) -> Vec<usize> {
 }
 
 /// Returns the latest note in the segment, ignoring the previous step's notes at the same moment.
-fn latest_note(run: &Run) -> Option<String> {
-    let segment = run.timeline.segment()?;
-    let events = run.timeline.player().events().iter().rev().take_while(|event| event.at >= segment.begin.0);
+fn latest_note(timeline: &Timeline) -> Option<String> {
+    let segment = timeline.segment()?;
+    let events = timeline.player().events().iter().rev().take_while(|event| event.at >= segment.begin.0);
     let notes: Vec<&str> = events.filter_map(note_of).collect();
     notes.first().filter(|_| notes.len() > segment.noted).map(|note| (*note).into())
 }
@@ -135,10 +136,10 @@ pub(super) fn has_left_script(player: &Player, lesson: &LessonState) -> bool {
 }
 
 /// Records which choices came true, once the reveal has ended. A presented answer is the class's, so it isn't graded.
-fn judge_answer(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
+fn judge_answer(timeline: &mut Timeline, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     let AnswerState::Given(chosen) = lesson.at.answer else { return };
     let Some(Part::Ask(ask)) = lesson.step().map(|step| &step.part) else { return };
-    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| run.timeline.player().holds(&goal.condition));
+    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| timeline.player().holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
         _ if !cx.surface.records_answers() => None,
@@ -150,29 +151,29 @@ fn judge_answer(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     mark.into_iter().for_each(|mark| record_outcome(lesson, cx, mark));
 }
 
-fn check_goal(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
+fn check_goal(timeline: &mut Timeline, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     let Some(task) = lesson.task() else { return };
     // After an attempt that didn't count, changing the past allows another one.
     let goal_reached_revision = matches!(lesson.at.reached, Some(Err(_)))
-        && run.timeline.player().edition() != lesson.at.goal_reached_revision;
-    if goal_reached_revision || !run.timeline.player().is_waiting() {
+        && timeline.player().edition() != lesson.at.goal_reached_revision;
+    if goal_reached_revision || !timeline.player().is_waiting() {
         let goals = task.goals.iter().map(|goal| goal.condition.clone()).collect();
-        run.timeline.wait_for(goals);
+        timeline.wait_for(goals);
         Rc::make_mut(lesson).at.reached = None;
     }
-    if run.timeline.player().conditions_met_at().is_some() && lesson.at.reached.is_none() {
-        record_success(run, lesson, cx);
+    if timeline.player().conditions_met_at().is_some() && lesson.at.reached.is_none() {
+        record_success(timeline, lesson, cx);
     }
 }
 
-fn record_success(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
+fn record_success(timeline: &mut Timeline, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
     if !evidence::shows_close_up(cx.screen) && !may_be_typing_in_tool(cx) {
         cx.screen.close_tool();
     }
-    let graded = grade(run.timeline.player(), lesson);
-    run.timeline.playback_mut().pause(Pause::Waiting);
-    let edition = run.timeline.player().edition();
+    let graded = grade(timeline.player(), lesson);
+    timeline.playback_mut().pause(Pause::Waiting);
+    let edition = timeline.player().edition();
     let at = &mut Rc::make_mut(lesson).at;
     (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
     if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
@@ -233,14 +234,14 @@ pub(crate) fn before_action(
 ) -> Result<(), String> {
     let is_for_task = is_for_task(role, cx, statement);
     let Role::Lesson(lesson) = role else {
-        consequence::prepare_for_action(run);
+        consequence::prepare_for_action(&mut run.timeline);
         return Ok(());
     };
     if lesson.is_staged() {
         answers::reject_double_click_on_answer(lesson, run, statement)?;
     }
     if is_for_task || !lesson.is_staged() {
-        consequence::prepare_for_action(run);
+        consequence::prepare_for_action(&mut run.timeline);
     } else {
         mark_stop(lesson, run.timeline.player());
     }
@@ -272,6 +273,6 @@ pub(crate) fn after_action(
         && lesson.sheet.is_some()
         && cx.screen.tool() == Some(Tool::Settings);
     if !run.timeline.runs_script() && !is_choosing {
-        consequence::show_effect(run, lesson, statement, before);
+        consequence::show_effect(&mut run.timeline, lesson, statement, before);
     }
 }
