@@ -6,6 +6,7 @@
 //! An action during a story, or in a lesson's step without a task, begins a *"what if"*. Its stops are the automatic ones,
 //! and after the last of them *Next* returns to the stop at which the visitor acted. While presenting, one press says so first.
 
+pub mod action;
 pub mod failure;
 pub mod missing_rule;
 pub mod notes;

@@ -23,6 +23,7 @@ use crate::features::runs::state::RunsAction;
 use crate::features::script::state::ScriptAction;
 use crate::features::search::action::PaletteAction;
 use crate::features::share::state::ShareAction;
+use crate::features::story::action::StoryAction;
 use crate::features::why::state::ExplainAction;
 use crate::model::layout::{LibraryTab, Section, Tool};
 use crate::model::msg::Msg;
@@ -232,15 +233,6 @@ pub enum TimeAction {
     StopSkip,
 }
 
-/// An action in a scenario, a situation or a run with captions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StoryAction {
-    /// Goes to this stop. The beginning is stop 0.
-    GoTo(usize),
-    /// Returns from a "what if" to the story.
-    Resume,
-}
-
 /// An action on the picture of the cluster that leaves the run as it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RingAction {
@@ -347,10 +339,6 @@ pub enum PageAction {
     Blank,
     /// Opens the window with the speaker's notes.
     OpenNotes,
-    /// Shows or hides the prose of a presented step.
-    SwitchProse,
-    /// Shows the logs that a phone has folded in a lesson, until the step ends.
-    UnfoldLogs,
     /// Toggles between light and dark.
     ChangeTheme,
     SetPreferences(Preferences),

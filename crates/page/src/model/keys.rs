@@ -347,7 +347,7 @@ pub fn message_while_presenting(press: &KeyPress, has_text: bool) -> Option<Acti
         "b" | "B" | "o" | "O" | "+" | "=" | "-" if press.on == Focus::Text => return None,
         "+" | "=" => return press.letters.then_some(Action::Page(PageAction::EnlargeText)),
         "-" => return press.letters.then_some(Action::Page(PageAction::ShrinkText)),
-        "o" | "O" => return press.letters.then_some(Action::Page(PageAction::SwitchProse)),
+        "o" | "O" => return press.letters.then_some(Action::Lesson(LessonAction::SwitchProse)),
         "b" | "B" | "." => return press.letters.then_some(Action::Page(PageAction::Blank)),
         _ => return None,
     };

@@ -117,6 +117,7 @@ impl TimeUse {
             | Action::Inside(InsideAction::Step(_) | InsideAction::Follow(_) | InsideAction::Visit(..)) => {
                 TimeUse::GoesToEvent
             }
+            Action::Lesson(LessonAction::SwitchProse | LessonAction::UnfoldLogs) => TimeUse::None,
             Action::Time(TimeAction::PlayOrPause)
             | Action::GoToStop(_)
             | Action::Branch(_)

@@ -20,7 +20,6 @@ use crate::features::history::scrubbing;
 use crate::features::inspector::selection::{select, select_next, select_nth};
 use crate::features::lessons;
 use crate::features::lessons::course::{loading, review, students};
-use crate::features::lessons::state::LessonState;
 use crate::features::lessons::state::{HandInAction, LoadState};
 use crate::features::log_editor;
 use crate::features::puzzles;
@@ -35,13 +34,14 @@ use crate::features::search::{self as palette, ChosenAction};
 use crate::features::share::assignment;
 use crate::features::share::state::ShareAction;
 use crate::features::stage::{self, repair};
+use crate::features::story::action::StoryAction;
 use crate::features::story::{self, Navigator};
 use crate::features::{events, why};
 use crate::figures;
 use crate::lesson::hand_in::is_saved_hand_in;
 use crate::model::action::{
     Action, DownloadAction, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, RingAction,
-    SeekAction, StoryAction, TimeAction, ToolAction,
+    SeekAction, TimeAction, ToolAction,
 };
 use crate::model::activity::{Move, Role};
 use crate::model::context::Context;
@@ -318,12 +318,6 @@ fn update_page(model: &mut Model, action: PageAction) {
         PageAction::Present => settings::toggle_presenting(model),
         PageAction::Blank => model.place.screen.is_blank ^= true,
         PageAction::OpenNotes => model.effects.push(Effect::OpenNotes),
-        PageAction::SwitchProse => {
-            model.place.activity.lesson_mut().into_iter().for_each(LessonState::switch_prose)
-        }
-        PageAction::UnfoldLogs => {
-            model.place.activity.lesson_mut().into_iter().for_each(LessonState::unfold_logs)
-        }
         PageAction::ChangeTheme => preferences::change_theme(visitor, surface, effects),
         PageAction::SetPreferences(chosen) => preferences::apply(visitor, chosen, effects),
         PageAction::SwitchWords => settings::toggle_paper_words(model),

@@ -40,6 +40,12 @@ pub fn update(model: &mut Model, action: LessonAction) {
             model.with_course(|course, cx| loading::request_definitions(course, cx, list));
         }
         LessonAction::CloseAside => model.place.screen.aside = None,
+        LessonAction::SwitchProse => {
+            model.place.activity.lesson_mut().into_iter().for_each(LessonState::switch_prose)
+        }
+        LessonAction::UnfoldLogs => {
+            model.place.activity.lesson_mut().into_iter().for_each(LessonState::unfold_logs)
+        }
         LessonAction::OpenReview => model.with_course(review::open_review),
         LessonAction::OpenDaily => {
             model.with_course(loading::show_list);

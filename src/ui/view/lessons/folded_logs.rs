@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use crate::sim::cluster::Cluster;
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::features::lessons::state::LessonAction;
 use crate::ui::state::features::lessons::subject::{LogSummary, summarize_logs};
-use crate::ui::state::model::action::{Action, PageAction};
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::ActionButton;
 use crate::words::language::phrase;
@@ -19,7 +20,7 @@ pub(crate) fn view(cluster: &Cluster, send: &Callback<Msg>) -> Html {
         LogSummary::Different => phrase!("log.folded.different"),
     };
     html! {
-        <ActionButton class="folded-logs" is_expanded=false msg={Action::Page(PageAction::UnfoldLogs)} send={send.clone()}>
+        <ActionButton class="folded-logs" is_expanded=false msg={Action::Lesson(LessonAction::UnfoldLogs)} send={send.clone()}>
             <b>{ phrase!("log.title").text() }</b>{ " " }<span>{ summary.to_string() }</span>{ OutlineIcon::CHEVRON.view() }
         </ActionButton>
     }

@@ -6,7 +6,8 @@ use yew::prelude::*;
 use crate::lesson::data::{AnswerMethod, Ask, Part, Task};
 use crate::ui::state::features::lessons::place::AnswerState;
 use crate::ui::state::features::lessons::slide;
-use crate::ui::state::model::action::{Action, PageAction};
+use crate::ui::state::features::lessons::state::LessonAction;
+use crate::ui::state::model::action::Action;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::lessons::dial::Slider;
 use crate::ui::view::lessons::{Props, aside, ask, plan_summary, prose};
@@ -41,7 +42,7 @@ pub(super) fn view(props: &Props, is_told: bool, has_footer: bool, rules_off: Op
     };
     let switch = html! {
         if !at.away {
-            <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Action::Page(PageAction::SwitchProse), send)}>
+            <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Action::Lesson(LessonAction::SwitchProse), send)}>
                 { phrase!("slide.prose").text() }
             </button>
         }

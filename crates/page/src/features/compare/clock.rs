@@ -3,8 +3,9 @@
 use super::captions;
 use crate::base::direction::Direction;
 use crate::features::compare::state::{CompareAction, ComparedStop, ComparedView, Leg, RunComparison};
+use crate::features::story::action::StoryAction;
 use crate::features::story::notes;
-use crate::model::action::{Action, SeekAction, StoryAction, TimeAction, ToolAction};
+use crate::model::action::{Action, SeekAction, TimeAction, ToolAction};
 use crate::model::layout::Tool;
 use crate::model::panes::Pane;
 use crate::raft::Time;

@@ -11,7 +11,7 @@ use crate::model::press::{Focus, KeyPress};
 
 /// The words for the keys that have no [`PresenterMsg`].
 const WORDS: [(Action, &str); 7] = [
-    (Action::Page(PageAction::SwitchProse), "prose"),
+    (Action::Lesson(LessonAction::SwitchProse), "prose"),
     (Action::Page(PageAction::Blank), "blank"),
     (Action::Page(PageAction::EnlargeText), "larger text"),
     (Action::Page(PageAction::ShrinkText), "smaller text"),

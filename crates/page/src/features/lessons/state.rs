@@ -319,6 +319,10 @@ pub enum LessonAction {
     Answer(Option<usize>),
     /// Answers with a typed number.
     Number(String),
+    /// Shows or hides the prose of a presented step.
+    SwitchProse,
+    /// Shows the logs that a phone has folded, until the step ends.
+    UnfoldLogs,
     /// Shows the next hint.
     Hint,
     /// Shows the solution, or plays it if it is already shown.

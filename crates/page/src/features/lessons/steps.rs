@@ -134,6 +134,8 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         | LessonAction::Leave
         | LessonAction::Explain(..)
         | LessonAction::CloseAside
+        | LessonAction::SwitchProse
+        | LessonAction::UnfoldLogs
         | LessonAction::Retry
         | LessonAction::OpenReview
         | LessonAction::OpenDaily => Sequel::Nothing,

@@ -9,9 +9,8 @@ use crate::features::log_editor::state::LogEditorAction;
 use crate::features::puzzles::state::PuzzleAction;
 use crate::features::rules::state::SearchAction;
 use crate::features::runs::state::RunsAction;
-use crate::model::action::{
-    Action, Command, FieldAction, OpenAction, SeekAction, StoryAction, TimeAction, ToolAction,
-};
+use crate::features::story::action::StoryAction;
+use crate::model::action::{Action, Command, FieldAction, OpenAction, SeekAction, TimeAction, ToolAction};
 use crate::model::layout::Tool;
 use crate::model::panes::Pane;
 use crate::model::screen::Dialog;
@@ -228,6 +227,8 @@ fn describe_lesson_action(action: &LessonAction) -> (Need, &'static [Lock]) {
         | LessonAction::Leave
         | LessonAction::Explain(..)
         | LessonAction::CloseAside
+        | LessonAction::SwitchProse
+        | LessonAction::UnfoldLogs
         | LessonAction::Retry
         | LessonAction::OpenReview
         | LessonAction::OpenDaily => (Need::Nothing, &[]),

@@ -12,9 +12,10 @@ use crate::features::search::action::PaletteAction;
 use crate::features::stage::network::{self, Choice};
 use crate::features::stage::{faults, repair};
 use crate::features::story;
+use crate::features::story::action::StoryAction;
 use crate::features::story::notes::slide;
 use crate::model::action::{
-    Action, Command, OpenAction, RingAction, SeekAction, StoryAction, TimeAction, ToolAction, UserAction,
+    Action, Command, OpenAction, RingAction, SeekAction, TimeAction, ToolAction, UserAction,
 };
 use crate::model::activity::Move;
 use crate::model::msg::Msg;

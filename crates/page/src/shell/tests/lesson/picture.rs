@@ -8,7 +8,7 @@ use crate::features::lessons::requests::{delivery_statements, upcoming};
 use crate::features::lessons::subject::{LogSummary, folds_logs, summarize_logs};
 use crate::features::stage::network;
 use crate::lesson::means::strip_expectations;
-use crate::model::action::{Command, PageAction, ToolAction};
+use crate::model::action::{Command, ToolAction};
 use crate::model::panes::Pane;
 use crate::model::reply::Reply;
 use crate::raft::{Index, Term};
@@ -43,7 +43,7 @@ fn folded_logs_open_for_an_answer_that_writes_or_on_request_and_fold_again_in_th
     assert!(!folds_logs(model.open_lesson()));
 
     let mut model = open_step("02-leader-election", "nobody-leads-yet");
-    update(&mut model, PageAction::UnfoldLogs);
+    update(&mut model, LessonAction::UnfoldLogs);
     learn(&mut model, LessonAction::Answer(None));
     assert!(!folds_logs(model.open_lesson()));
     learn(&mut model, LessonAction::Step(1));
