@@ -40,8 +40,12 @@ const MAX_SERVERS_WITH_OWN_ROWS: usize = 7;
 /// From this width on, in characters, the list of a long log is beside the table, and not under it.
 const MIN_LETTERS_FOR_SIDE_LIST: usize = 84;
 /// The width of a table that has the list beside it, in percent, and the space between the two, in characters.
-const TABLE_PERCENT: usize = 54;
+const TABLE_PERCENT: usize = 62;
 const LIST_GAP_LETTERS: usize = 2;
+/// From this width on, in characters, free play writes the roles beside the names, and the highest saved index under the logs.
+const MIN_WIDE_LETTERS: usize = 80;
+/// The height of the row with that index, in hundredths of a row. `styles/logs.css` has the same value.
+const FOOT_HEIGHT: usize = 75;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -114,8 +118,11 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     let has_own_rows = servers <= MAX_SERVERS_WITH_OWN_ROWS;
     let free_height = count_fitting(100.0 * room.1, letter.1, 100 * DEFAULT_ROWS);
     let is_slide = emphasis.is_slide;
+    let letters = count_fitting(room.0, letter.0, DEFAULT_LETTERS);
+    let is_wide = !is_slide && purpose == Purpose::Play && room.0 > 0.0 && letters >= MIN_WIDE_LETTERS;
     let wanted = Room {
-        letters: count_fitting(room.0, letter.0, DEFAULT_LETTERS),
+        letters,
+        is_wide,
         rows: if has_own_rows { usize::MAX } else { free_height / 100 },
         focus: place.map(|(_, index)| index),
         purpose: if is_slide { Purpose::Slide } else { purpose },
@@ -129,7 +136,8 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     let wanted = wanted.with_details(&emphasis.pointing);
     let (table, table_letters) = fit_table(&moment.cluster, wanted);
     let has_side_list = table_letters < wanted.letters;
-    let height = log_size::measure_rows(&table);
+    let has_foot = is_wide && has_own_rows;
+    let height = log_size::measure_rows(&table) + if has_foot { FOOT_HEIGHT } else { 0 };
     let (lines, lines_under, line_letters) = if has_side_list {
         (lines::count_rows_beside(free_height), 0, wanted.letters - table_letters - LIST_GAP_LETTERS)
     } else {
@@ -165,6 +173,7 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
         notes,
         row_height: row_height as i32,
         is_slide,
+        has_foot,
         ..TableView::new(&table, &emphasis.pointing, size, width)
     };
     let onclick = {
@@ -197,11 +206,12 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     }
 }
 
-/// Returns the table and its width in characters. In a wide room, a long log leaves a part of the width to its list.
+/// Returns the table and its width in characters. In a wide room, a log with a list leaves a part of the width to that list.
 fn fit_table(cluster: &Cluster, room: Room) -> (LogTable, usize) {
     let table = LogTable::of(cluster, room);
     let is_long = table.columns.iter().any(Column::is_past) && !table.columns.iter().any(|it| it.has_label);
-    if room.letters < MIN_LETTERS_FOR_SIDE_LIST || !is_long || room.omits_commands || !table.has_lines() {
+    let wants_side = is_long || room.is_wide && !table.lines.is_empty();
+    if room.letters < MIN_LETTERS_FOR_SIDE_LIST || !wants_side || room.omits_commands || !table.has_lines() {
         return (table, room.letters);
     }
     let letters = room.letters * TABLE_PERCENT / 100;

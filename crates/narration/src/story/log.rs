@@ -46,13 +46,15 @@ pub use past::{Band, Fill, GAP, Span};
 const NAME_LETTERS: usize = 5;
 pub const DISC_LETTERS: usize = 6;
 const ROLE_LETTERS: usize = 9;
-/// The width of the heads of rows that many servers share, in characters.
+/// The width of the heads of rows that have a role, or that many servers share, in characters.
 const SHARED_HEAD_LETTERS: usize = 12;
 /// The width that is kept free for the [`Note`] of the longest log, in characters: on a slide, and elsewhere at least and
 /// at most. It doesn't depend on the notes, so the columns hold still while a count comes and goes.
 const SLIDE_NOTE_LETTERS: usize = 13;
 const MIN_NOTE_LETTERS: usize = 6;
 const MAX_NOTE_LETTERS: usize = 18;
+/// The same in a wide room, where it holds "1 receipt, needs 3".
+const WIDE_NOTE_LETTERS: usize = 16;
 /// The widths of the columns of nextIndex and matchIndex, in characters. The first heading reaches over the notes.
 pub const NUMBER_LETTERS: [usize; 2] = [3, 6];
 /// The highest index that has room above each box. Of longer indexes, every second one is written.
@@ -218,6 +220,8 @@ pub struct Room {
     pub has_terms: bool,
     /// Whether the rows begin with the servers' discs and roles, because no ring shows them.
     pub has_discs: bool,
+    /// Whether the servers' roles are beside their names however long the logs are, and a count keeps its words in one line.
+    pub is_wide: bool,
     /// Whether nextIndex and matchIndex get columns.
     pub has_numbers: bool,
     /// Whether each row has a mark at its server's commitIndex.
@@ -395,9 +399,9 @@ impl<'a> Builder<'a> {
         if self.room.is_bare {
             return Margins::default();
         }
-        let Room { letters, has_discs, has_numbers, purpose, .. } = self.room;
+        let Room { letters, has_discs, has_numbers, purpose, is_wide, .. } = self.room;
         let is_shared = self.servers.len() >= MIN_GROUPED_SERVERS;
-        let has_roles = has_roles && has_discs || is_shared;
+        let has_roles = has_roles && has_discs || is_shared || is_wide;
         let head_letters = match (has_discs, has_roles) {
             (true, true) => DISC_LETTERS + ROLE_LETTERS,
             (true, false) => DISC_LETTERS,
@@ -406,6 +410,7 @@ impl<'a> Builder<'a> {
         };
         let note_letters = match purpose {
             Purpose::Slide => SLIDE_NOTE_LETTERS,
+            Purpose::Play | Purpose::Explanation if is_wide => WIDE_NOTE_LETTERS,
             Purpose::Play | Purpose::Explanation => (letters / 5).clamp(MIN_NOTE_LETTERS, MAX_NOTE_LETTERS),
         };
         Margins { head_letters, has_roles, note_letters, numbers: if has_numbers { numbers } else { 0 } }

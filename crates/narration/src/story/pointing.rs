@@ -206,10 +206,6 @@ impl Pointing {
         self.clients.contains(&id)
     }
 
-    pub fn names_entry(&self, index: Index, term: Term) -> bool {
-        self.entries.contains(&(index, term))
-    }
-
     pub fn names_any_entry(&self) -> bool {
         !self.entries.is_empty()
     }

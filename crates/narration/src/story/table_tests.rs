@@ -21,6 +21,7 @@ const ROOM: Room = Room {
     has_paper_words: false,
     has_terms: false,
     has_discs: false,
+    is_wide: false,
     has_numbers: false,
     has_knowledge: false,
     omits_commands: false,

@@ -21,11 +21,11 @@ pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
     }
 }
 
-/// Draws the static part of a timer, which only a stopped timer has.
+/// Draws the static part of a timer: a faint circle, or the dots of a stopped timer.
 pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
     html! {
         <g transform={svg_translate(at)}>
-            if stale { <circle class="left stale" r={px(scale.radius * TIMER_RADIUS)} stroke-width={px(WIDTH * scale.k)} /> }
+            <circle class={if stale { "left stale" } else { "elapsed" }} r={px(scale.radius * TIMER_RADIUS)} stroke-width={px(WIDTH * scale.k)} />
         </g>
     }
 }

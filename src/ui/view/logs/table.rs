@@ -27,6 +27,8 @@ pub(crate) struct TableView<'a> {
     /// The height of a row, in pixels; zero if it isn't measured.
     pub(super) row_height: i32,
     pub(super) is_slide: bool,
+    /// Whether a row under the logs names the highest saved index.
+    pub(super) has_foot: bool,
     /// What a puzzle says in each row; empty for the logs of a run.
     pub(super) puzzle: &'a [RowNotes],
 }
@@ -54,6 +56,7 @@ impl<'a> TableView<'a> {
             notes: &[],
             row_height: 0,
             is_slide: false,
+            has_foot: false,
             puzzle: &[],
         }
     }
@@ -127,14 +130,19 @@ impl<'a> TableView<'a> {
             rows.push(row::draw(self, line, self.puzzle.get(at), drawings));
             above = &line.saved;
         }
+        let foot = match nth + 1 == groups.len() {
+            true if self.is_slide => Some(ruler.draw_saved_word(&paint)),
+            true if self.has_foot => Some(ruler.draw_saved_index(&paint)),
+            _ => None,
+        };
         html! {
             <tbody data-committed-to={(group.saved_to.0 > 0).then(|| group.saved_to.to_string())}>
                 if let Some(split) = split {
                     <tr class="walled"><td colspan={columns.clone()}>{ split }{ hide(phrase!("log.wall").to_string()) }</td></tr>
                 }
                 <>{ for rows }</>
-                if self.is_slide && nth + 1 == groups.len() {
-                    <tr class="under" aria-hidden="true"><td colspan={columns}>{ frame("saved", &ruler.draw_saved_word(&paint)) }</td></tr>
+                if let Some(foot) = foot {
+                    <tr class="under" aria-hidden="true"><td colspan={columns}>{ frame("saved", &foot) }</td></tr>
                 }
             </tbody>
         }

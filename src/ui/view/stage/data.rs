@@ -151,7 +151,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, is_slide, has_example, expiry, sen
                 if let Some(TimeLeft::Until(deadline)) = it.countdown.filter(|_| expiry.can_skip && !it.is_old) {
                     { skip_button(&it.key, deadline, expiry, send) }
                 }
-                { draw_holders(it, &data) }
+                { draw_holders(it, &data, *is_slide) }
             </div></td>
         };
         let heading = (first_shared == Some(nth)).then(|| draw_shared_heading(&data));
@@ -310,8 +310,14 @@ fn draw_shared_heading(data: &Data) -> Html {
 }
 
 /// Draws the names of a value's holders; nothing if all servers that are up hold it.
-fn draw_holders(line: &DataLine, data: &Data) -> Html {
+fn draw_holders(line: &DataLine, data: &Data, is_slide: bool) -> Html {
     let groups = data.name_holders(line);
+    if let [(names, reason)] = &groups[..]
+        && reason.is_empty()
+        && !is_slide
+    {
+        return html! { <span class="holders">{ phrase!("log.line.only", servers = names).to_string() }</span> };
+    }
     let draw =
         |(names, reason): &(String, String)| html! { <span><b>{ names }</b>{ " " }{ reason }{ " " }</span> };
     html! {

@@ -79,6 +79,22 @@ impl Ruler<'_> {
         format!(r#"{band}<g font-weight="600">{}</g>"#, write(x, "end", paint.ink, word))
     }
 
+    /// Draws the words at the foot of the line, which name the highest saved index. They are empty if nothing is saved.
+    pub fn draw_saved_index(&self, paint: &Paint) -> String {
+        let last = self.table.groups.iter().map(|group| group.saved_to).max().unwrap_or_default();
+        if last.0 == 0 {
+            return String::new();
+        }
+        let words = phrase!("log.saved.until", index = last).to_string();
+        let edge = self.locate_gap(last);
+        let x = edge - self.font / 2;
+        let (x, anchor) =
+            if x >= self.measure(&words) { (x, "end") } else { (edge + self.font / 2, "start") };
+        let width = divide(self.font.max(12), 8);
+        format!(r#"<line x1="{edge}" x2="{edge}" y2="90%" stroke="{}" stroke-width="{width}"/>"#, paint.ink)
+            + &write(x, anchor, paint.grey, &words)
+    }
+
     /// Draws the dashed line of a split with its word. The band of the row `above` goes on behind it.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn draw_split(&self, above: Stretches, paint: &Paint) -> String {

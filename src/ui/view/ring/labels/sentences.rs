@@ -50,7 +50,8 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
     vec![long, all.iter().flat_map(|(_, short)| short.clone()).collect(), first.clone()]
 }
 
-/// Returns what the arrows don't show of a server's answers to the candidates: that its vote was lost, and why it refused.
+/// Returns a server's answers to the candidates: that its vote was lost, and why it refused. Except on a slide, it also says
+/// for whom it has voted, while that election is undecided.
 fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     let own =
         || facts.tallies.ballots.iter().filter(move |it| it.voter == mark.id && facts.tallies.is_notable(it));
@@ -59,11 +60,22 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     // Beside a candidate's vote for itself, its vote from an earlier term would look like a second vote in one term.
     let is_candidate = matches!(mark.role, RoleMark::Candidate(_));
     let yes = yes.filter(|yes| !(yes.is_superseded && is_candidate));
-    let lost = yes.filter(|yes| yes.delivery == Delivery::Lost).map(|yes| broken(&yes.describe()));
+    let is_undecided = |candidate: ServerId| {
+        facts
+            .tallies
+            .counts
+            .iter()
+            .any(|it| it.server == candidate && it.subject.is_election() && !it.is_reached)
+    };
+    let given = yes.and_then(|yes| match yes.delivery {
+        Delivery::Lost => Some(broken(&yes.describe())),
+        _ if facts.plan.scale.is_slide || yes.is_pre || !is_undecided(yes.candidate) => None,
+        _ => Some(vec![Line::Faint(yes.describe().to_string())]),
+    });
     let has_refused = own().any(|ballot| ballot.denial.is_some());
     let mut all = if has_refused { refusals(facts, mark, yes) } else { Vec::new() };
-    if let Some(lost) = lost {
-        all.insert(0, (lost.clone(), lost));
+    if let Some(given) = given {
+        all.insert(0, (given.clone(), given));
     }
     all
 }
