@@ -19,8 +19,8 @@ pub(super) fn view(log: &Log, scene: &Scene, palette: &Palette, turn: &Callback<
                 <tbody>{ for (0..scene.servers.len()).map(|nth| row(log, scene, palette, nth)) }</tbody>
             </table>
             <p>
-                <span><i class="entry committed">{ "t2" }</i>{ " committed, of term 2" }</span>
-                <span><i class="entry stored">{ "t2" }</i>{ " no commit seen" }</span>
+                <span><i class="entry committed">{ "t2" }</i>{ " committed" }</span>
+                <span><i class="entry stored">{ "t2" }</i>{ " not yet" }</span>
                 <span><i class="entry stored is-dim">{ "t2?" }</i>{ " may have it" }</span>
                 <span><i>{ "?" }</i>{ " unknown" }</span>
                 if scene.disputed.is_some() {
