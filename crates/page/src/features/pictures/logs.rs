@@ -288,16 +288,28 @@ impl<'a> Sheet<'a> {
         let ink = if is_dim || line.is_down { self.paint.grey } else { self.paint.ink };
         let role = if table.margins.has_roles { line.name_role() } else { "" };
         let name = match (&line.servers[..], line.disc) {
-            ([_], Some(term)) => {
-                let (fill, look) = if line.leads { (ink, BOLD) } else { (self.paint.grey, "") };
-                let x = self.locate_disc().left - font / 2;
-                return self.draw_disc(line, term, ink)
-                    + &write(x, self.middle(), font, fill, &format!("{END} {look}"), role);
-            }
+            ([_], Some(term)) => return self.draw_disc(line, term, ink) + &self.draw_role(line, role, ink),
             ([id], None) => format!("{role} {id}"),
             (servers, _) => phrase!("count.servers", n = servers.len()).to_string(),
         };
         write(left - font * 3 / 4, self.middle(), self.font, ink, &format!("{END} {BOLD}"), name.trim_start())
+    }
+
+    /// Draws the role before a disc. A leader's has a crown.
+    fn draw_role(&self, line: &LogLine, role: &str, ink: &str) -> String {
+        let font = self.ruler.font;
+        let right = self.locate_disc().left - font / 2;
+        if !line.leads || role.is_empty() {
+            return write(right, self.middle(), font, self.paint.grey, END, role);
+        }
+        // The crown is above the words, which may take the whole width.
+        let crown = format!(
+            r#"<path d="M-7 0v-9l4 4l3-6l3 6l4-4v9z" transform="translate({} {}) scale({})" fill="{ink}"/>"#,
+            right - measure(role, font) / 2,
+            self.middle() - font / 2,
+            f64::from(font) / 16.0
+        );
+        crown + &write(right, self.middle(), font, ink, &format!("{END} {BOLD}"), role)
     }
 
     fn draw_disc(&self, line: &LogLine, term: Term, ink: &str) -> String {

@@ -41,12 +41,13 @@ pub(super) struct Paragraph {
 
 impl Paragraph {
     /// Breaks a text into lines of a width. The type shrinks from the size `font` until they fit the height, but stays
-    /// readable, so a very long text is higher. No line breaks inside a name.
+    /// readable, so a very long text is higher. No line breaks inside a name, or inside `x = 4`.
     pub(super) fn fit(text: &str, pointing: &Pointing, font: i32, width: i32, height: i32) -> Paragraph {
         let mut joined = String::new();
         for Piece { text, mention } in pointing.split(text) {
             joined += &if mention.is_some() { text.replace(' ', "\u{a0}") } else { text.into() };
         }
+        let joined = joined.replace(" = ", "\u{a0}=\u{a0}");
         let mut paragraph = Paragraph { lines: Vec::new(), font };
         loop {
             let lines = wrap(&joined, &|line| measure(line, paragraph.font) <= width);

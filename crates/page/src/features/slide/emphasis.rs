@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::pointing;
 use crate::base::emphasis::Emphasis;
+use crate::features::lessons;
 use crate::features::slide::{self, SlideSubject};
 use crate::model::page::{Page, RunPage};
 use crate::story::pointing::Pointing;
@@ -29,7 +30,7 @@ impl Emphasis {
 /// close-up or the History.
 pub(crate) fn of_saved_slide(page: &RunPage) -> (SlideSubject, Emphasis) {
     let pointing = Rc::new(pointing::of(page));
-    let subject = if page.screen.is_chart_subject {
+    let subject = if lessons::subject::of(page).has_chart {
         SlideSubject::OverTime
     } else {
         slide::choose_parts(page, &pointing)

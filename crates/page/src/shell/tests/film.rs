@@ -119,6 +119,18 @@ fn a_handout_has_each_stops_subject_and_its_harm() {
 }
 
 #[test]
+fn a_story_about_the_clients_chart_has_it_on_its_slides() {
+    let mut model = new_model();
+    update(&mut model, OpenAction::Scenario("rolling-restart"));
+    let mut film = Film::new(&film::copy_story(&model.run_page()), 3..=3, Medium::Handout);
+    while film.next_shot().is_some() {}
+    let page = film.page();
+    let slide = Slide::of(&page);
+    assert_eq!(slide.ring_room(), None);
+    assert!(slide.draw(None, "3 / 4", &LIGHT, "").contains(&crate::features::chart::draw(&page).marks));
+}
+
+#[test]
 fn long_logs_do_not_shrink_a_slide() {
     let slides = draw_handout(&format!(
         "timeout S1\nrun 100ms\n{}note \"The logs\"",
