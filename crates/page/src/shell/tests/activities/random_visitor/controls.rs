@@ -190,6 +190,7 @@ fn add_activity_buttons(offers: &mut Offers, model: &Model) {
         Action::Leave(LeaveAction::Scenario),
     );
     offers.add_if(model.page().is_asking(), "Answer", Action::Lesson(LessonAction::Answer(Some(0))));
+    offers.add_if(model.page().is_asking(), "Answer otherwise", LessonAction::Answer(Some(1)).into());
     offers.add_if(
         model.page().lesson().is_some_and(|lesson| lesson.error().is_some()),
         "Try again",

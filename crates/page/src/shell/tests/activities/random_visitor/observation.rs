@@ -326,6 +326,7 @@ pub struct CloseUp {
     /// The address of the question's step.
     pub address: String,
     pub is_in_review: bool,
+    pub server: String,
     /// The positions of the words in the step's text and question that name the close-up's server.
     pub mentions: Vec<usize>,
 }
@@ -339,7 +340,12 @@ impl CloseUp {
         let text = format!("{} {}", step.html, ask.html);
         let words = text.split(|letter: char| !letter.is_alphanumeric()).enumerate();
         let mentions = words.filter(|(_, word)| *word == server).map(|(position, _)| position).collect();
-        Some(CloseUp { address: lesson.link().fragment(), is_in_review: lesson.is_review(), mentions })
+        Some(CloseUp {
+            address: lesson.link().fragment(),
+            is_in_review: lesson.is_review(),
+            server,
+            mentions,
+        })
     }
 }
 

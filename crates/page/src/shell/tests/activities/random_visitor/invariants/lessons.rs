@@ -61,7 +61,8 @@ fn a_locked_plan_says_why_it_plays_no_solution_and_then_goes_on() {
 
 #[test]
 fn a_review_looks_inside_the_renamed_server() {
-    let steps = "open #lesson=11-crash-and-disk&step=a-server-writes-before-it-speaks\npress Answer\nframes 200\nlink #lessons\npress List the missed questions\npress Ask again";
+    let steps = "open #lesson=17-handing-over&step=question-1\npress Answer otherwise\nframes 200\nlink #lessons\npress List the missed questions\npress Ask again";
     let close_up = take_steps(14, steps).close_up.expect("the question has a close-up");
     assert!(close_up.is_in_review && !close_up.mentions.is_empty());
+    assert_ne!(close_up.server, "S3", "the review has other names than the lesson");
 }
