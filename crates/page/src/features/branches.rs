@@ -3,7 +3,6 @@
 //! A branch is a recording and a playhead position. To open one, the player replays it from the last point
 //! that it shares with the current recording.
 
-pub mod apply;
 pub mod notes;
 pub mod state;
 pub mod tree;

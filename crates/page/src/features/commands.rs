@@ -3,25 +3,27 @@
 //! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call `release_due`.
 
 pub mod answers;
+mod apply;
 pub mod console;
+pub mod controls;
 pub mod named_clients;
 mod newcomers;
 pub mod order;
 pub mod queue;
 pub mod skip;
+pub mod state;
 pub mod statements;
 pub mod transcript;
 pub mod waiting;
 
 use crate::features::branches;
-use crate::features::branches::apply;
 use crate::features::branches::state::StepScope;
 use crate::features::commands::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::features::commands::named_clients::{NamedClients, mentions};
 use crate::features::commands::newcomers::Newcomers;
 use crate::features::commands::queue::state::{Waiting, WaitingId};
+use crate::features::commands::state::Stage;
 use crate::features::lessons::requests::names_client;
-use crate::features::stage::state::Stage;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::run::Run;

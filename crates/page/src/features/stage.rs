@@ -5,7 +5,6 @@
 
 pub mod action_list;
 pub mod actions;
-pub mod controls;
 pub mod faults;
 pub mod menu;
 pub mod network;
@@ -14,7 +13,6 @@ pub mod repair;
 pub mod rewiring;
 pub mod schedule;
 pub mod set_button;
-pub mod state;
 pub mod timers;
 pub mod zone;
 

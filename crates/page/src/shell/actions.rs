@@ -3,6 +3,7 @@
 use crate::base::direction::Direction;
 use crate::features::be_a_server::state::PracticeAction;
 use crate::features::chart::state::ChartAction;
+use crate::features::commands::controls;
 use crate::features::demo::state::DemoAction;
 use crate::features::history;
 use crate::features::history::scrubbing::HistoryAction;
@@ -12,7 +13,6 @@ use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::runs::storage::backup;
 use crate::features::share::assignment;
-use crate::features::stage::controls;
 use crate::model::action::{Action, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Move;
 use crate::model::msg::Effect;

@@ -62,7 +62,7 @@ use crate::words::language::{name_rule, phrase};
 pub(super) fn dispatch(model: &mut Model, action: Action) {
     match action {
         Action::Command(command) => {
-            model.with_run(|run, role, cx| stage::controls::run_command(run, role, cx, command))
+            model.with_run(|run, role, cx| commands::controls::run_command(run, role, cx, command))
         }
         Action::Queue(action) => model.with_run(|run, role, cx| update_queue(run, role, cx, action)),
         Action::Seek(SeekAction::Latest)
@@ -225,7 +225,7 @@ fn update_field(model: &mut Model, action: FieldAction) {
         FieldAction::Focus => model.with_run(|_, role, cx| screen::go_to_command(role, cx)),
         FieldAction::AskName => {
             model.with_run(|run, role, cx| {
-                editing::edit(run, role, cx, Edit::Draft(stage::controls::NAME_COMMAND.into()))
+                editing::edit(run, role, cx, Edit::Draft(commands::controls::NAME_COMMAND.into()))
             });
             model.with_run(|run, _, _| run.stage.asks_name = true);
         }

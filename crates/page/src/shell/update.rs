@@ -14,6 +14,7 @@ use crate::features::branches::state::StepScope;
 use crate::features::chart::state::ChartScene;
 use crate::features::commands;
 use crate::features::events::state::EventList;
+use crate::features::guide;
 use crate::features::history::viewport::Scene;
 use crate::features::inspector::selection::resume_after_message;
 use crate::features::lecture::notes_window::PresenterMsg;
@@ -29,7 +30,6 @@ use crate::features::screen::layers::{self, Layer};
 use crate::features::script;
 use crate::features::story::{self, Navigator};
 use crate::features::{chart, history, screen};
-use crate::features::{guide, stage};
 use crate::model::action::Action;
 use crate::model::activity::Role;
 use crate::model::context::Context;
@@ -273,7 +273,7 @@ pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
     }
     model.try_with_run(commands::release_due);
     if model.activity().run().is_some_and(|run| !run.stage.postponed.is_empty()) {
-        model.with_run(stage::controls::resume_postponed);
+        model.with_run(commands::controls::resume_postponed);
     }
     if let Some(live) = &mut model.services.live {
         live.sync(model.place.activity.run_mut().map(Run::as_mut));

@@ -5,7 +5,7 @@
 //! a write can pass each other until the earlier one has taken effect.
 
 use crate::facts;
-use crate::features::stage::state::Stage;
+use crate::features::commands::state::Stage;
 use crate::raft::{Index, Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;

@@ -2,8 +2,8 @@
 //! the guide, the autosave, the console and the lesson.
 
 use crate::features::branches;
-use crate::features::branches::apply::{self, Fork, RunChange, refuse};
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::apply::{self, Fork, RunChange, refuse};
 use crate::features::commands::console::line::LineContent;
 use crate::features::commands::{Outcome, queue};
 use crate::features::demo;

@@ -3,7 +3,7 @@
 use crate::facts::{self, ChangeGoal, prospects};
 use crate::features::commands::order;
 use crate::features::commands::queue::{is_change, settled_leader, target};
-use crate::features::stage::state::Stage;
+use crate::features::commands::state::Stage;
 use crate::raft::membership::Change;
 use crate::raft::note::ChangeRefusal;
 use crate::raft::server::Server;

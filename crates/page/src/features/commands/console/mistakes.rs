@@ -1,7 +1,7 @@
 //! Guesses which command the user meant by a line with a mistake. All command fields use this module.
 
 use crate::features::commands::console::command;
-use crate::features::stage::state::Mistake;
+use crate::features::commands::state::Mistake;
 use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::settings::SettingInfo;

@@ -15,7 +15,7 @@ use crate::features::commands::console::mistakes;
 use crate::features::commands::console::pasting::checkpoint::Checkpoint;
 use crate::features::commands::console::pasting::plan::Plan;
 use crate::features::commands::queue;
-use crate::features::stage::state::{Mistake, PasteProgress, PlannedLine, PostponedLines, RunnableLines};
+use crate::features::commands::state::{Mistake, PasteProgress, PlannedLine, PostponedLines, RunnableLines};
 use crate::model::activity::Role;
 use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;

@@ -1,8 +1,8 @@
 //! Runs the commands that are inserted into a demo as typed ones, on a copy of the run that ends at their place.
 
 use crate::features::commands::console::{command, mistakes, pasting};
+use crate::features::commands::state::Mistake;
 use crate::features::commands::{self, EnteredLine, Manner};
-use crate::features::stage::state::Mistake;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::run::Run;

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::facts;
 use crate::features::commands::console::command::{self, page_commands};
 use crate::features::commands::console::mistakes;
-use crate::features::stage::state::{Mistake, PlannedLine, RunnableLines};
+use crate::features::commands::state::{Mistake, PlannedLine, RunnableLines};
 use crate::model::run::Run;
 use crate::raft::ServerId;
 use crate::script::Line;
