@@ -50,7 +50,7 @@ pub fn refresh(run: &Run) {
         last.open.end = run.timeline.latest();
         last.open.now = run.timeline.moment();
         last.speed = run.timeline.playback().stop;
-        last.queue.clone_from(&run.stage.queue);
+        last.queue.clone_from(run.commands.queue());
         let recording = run.timeline.player().recording();
         if last.name != run.name || !is_same(&last.open.recording, recording) {
             last.name.clone_from(&run.name);

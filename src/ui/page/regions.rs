@@ -60,7 +60,7 @@ impl App {
 
     /// Returns whether a screen reader is about to hear an answer. It hears nothing about the way there.
     fn awaits_answer(&self, run: &Run) -> bool {
-        run.timeline.playback().playing && run.transcript.awaits_answer()
+        run.timeline.playback().playing && run.commands.transcript().awaits_answer()
     }
 
     /// Returns the classes that `styles/frame.css` and `styles/grid.css` read, and those that only paint. `:has()` would restyle the page for
@@ -128,7 +128,7 @@ impl App {
             && (is_broken || awaits_play || !guide::shows_headline(page) || !offer_figure_8(page).is_empty());
         choose_classes(&[
             ("has-transcript", field::shows_transcript(page)),
-            ("has-mistake", page.run.stage.mistake.is_some()),
+            ("has-mistake", page.run.commands.mistake().is_some()),
             ("hides-data", !shows_data && lessons::subject::is_data_empty(cluster, page.is_asking())),
             ("tells-harm", guide::is_about_harm(page)),
             ("needs-headline", is_refusal || is_broken || awaits_play || page.is_away()),
@@ -235,7 +235,7 @@ impl App {
         let play = FreePlay {
             // The page's own write has no answer under the field, so its client stays and says what it did.
             omits_idle_clients: stage::is_free_play(page)
-                && !page.run.guide.has_only_auto_write
+                && !page.run.guide.has_only_auto_write()
                 && !page.run.timeline.playback().is_scenario,
             omits_waiting_clients: false,
             text_size: page.visitor.text_size,

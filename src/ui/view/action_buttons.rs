@@ -53,7 +53,7 @@ pub(crate) struct Seat {
 impl Seat {
     pub fn of(page: &RunPage) -> Option<Seat> {
         page.policy().offers_setup().then(|| Seat {
-            waiting: page.run.stage.waiting_servers(&page.run.timeline),
+            waiting: page.run.commands.waiting_servers(&page.run.timeline),
             is_full: stage::next_server(page.run).is_none(),
         })
     }

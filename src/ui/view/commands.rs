@@ -31,7 +31,7 @@ pub(crate) fn draw_cell(page: &RunPage, send: &Callback<Msg>) -> Html {
     html! {
         <section class="transcript" aria-label={name}>
             <h2>{ name }</h2>
-            if !page.run.transcript.items.is_empty() {
+            if !page.run.commands.transcript().items.is_empty() {
                 { options(page, send) }
                 { view(page, send) }
             } else if field::explains_examples(page) {
@@ -44,7 +44,7 @@ pub(crate) fn draw_cell(page: &RunPage, send: &Callback<Msg>) -> Html {
 /// Draws the transcript, and under it the usage of the command that is being typed.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let transcript = &page.run.transcript;
+    let transcript = page.run.commands.transcript();
     let console = &page.screen.field;
     let draw_news = |key: &ItemKey| {
         let command = shown::cut(&transcript.find_answer(*key)?.command, MAX_NEWS_LETTERS);
@@ -55,7 +55,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="console">
-            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={page.run.stage.submissions}
+            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={page.run.commands.submissions()}
                 has_examples={field::explains_examples(page)} send={send.clone()} />
             if !transcript.news.is_empty() {
                 <p class="console-news">{ phrase!("console.news.show").text() }{ for transcript.news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_news) }</p>
@@ -140,8 +140,8 @@ fn toolbar(page: &RunPage, send: &Callback<Msg>) -> Html {
         <div class="tools" role="group" aria-label={phrase!("rail.commands").text()}>
             { tool(phrase!("help.title").text(), phrase!("console.help").text(), Command::InConsole("help".into()).into(), false) }
             { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search.into(), page.visitor.input_history.lines.is_empty()) }
-            { tool(if page.run.transcript.is_copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), page.run.transcript.items.is_empty()) }
-            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), page.run.transcript.items.is_empty()) }
+            { tool(if page.run.commands.transcript().is_copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), page.run.commands.transcript().items.is_empty()) }
+            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), page.run.commands.transcript().items.is_empty()) }
         </div>
     }
 }

@@ -41,7 +41,7 @@ impl DemoLines {
         editor::is_offered(page).then(|| DemoLines {
             rows: editor::list_rows(page.run),
             ending: stops.list.get(notes::in_run(page.run.timeline.player()).count()).cloned(),
-            draft: page.run.demo.draft.clone(),
+            draft: page.run.demo.draft().cloned(),
             can_undo_and_redo: page.run.branches.can_undo_and_redo(),
             send: send.clone(),
         })

@@ -85,8 +85,10 @@ fn activity(
         .and_then(|page| DemoLines::of(&page, &stops, send))
         .filter(|_| items.is_empty() || !page.surface.is_presenting)
         .map(|lines| Callback::from(move |close| lines.view(&close)));
-    let opening =
-        page.run().is_some_and(|run| run.demo.is_list_requested).then_some(Action::Demo(DemoAction::Opened));
+    let opening = page
+        .run()
+        .is_some_and(|run| run.demo.is_list_requested())
+        .then_some(Action::Demo(DemoAction::Opened));
     html! { <><Place<Action, Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ for page.with_run().map(|page| demo::keep_button(&page, send)) }</> }
 }
 

@@ -46,7 +46,7 @@ pub(super) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     let puzzle = page.puzzles().map(Rc::as_ref).map(|open| open.mode());
     let (error, notes) = match puzzle {
         Some(Mode::Own { error, solution, .. }) => (error, &solution.table.notes),
-        Some(Mode::Practice { .. }) | None => (&editor.error, &editor.logs.table.notes),
+        Some(Mode::Practice { .. }) | None => (editor.error(), &editor.table().notes),
     };
     let verdict = match (error, &table) {
         (Some(error), _) => html! { <p class="unread">{ error }</p> },
@@ -55,22 +55,22 @@ pub(super) fn view(page: &Page, send: &Callback<Msg>) -> Html {
             html! { <><h3>{ phrase!("editor.unjudged").text() }</h3><p>{ why.to_string() }</p></> }
         }
         (None, Ok(table)) => html! {
-            <><Verdict table={table.clone()} /><a href={link_to(&editor.logs.table.to_link(), page)}>{ phrase!("editor.all_answers").text() }</a></>
+            <><Verdict table={table.clone()} /><a href={link_to(&editor.table().to_link(), page)}>{ phrase!("editor.all_answers").text() }</a></>
         },
     };
     let grid = html! { <Grid editor={editor.clone()} edit={edit.clone()} /> };
-    let text = text_field(&editor.text, error.is_some(), &edit);
+    let text = text_field(editor.text(), error.is_some(), &edit);
     let figure = |(n, logs): &(usize, &str)| html! { <a href={link_to(logs, page)}>{ phrase!("puzzle.figure", n = *n).to_string() }</a> };
     html! {
         <div class="panel log-editor">
             if puzzle.is_some() { { text.clone() }{ signs() } } else { { grid.clone() } }
             <p class="row">
-                <button class="btn primary" disabled={editor.error.is_some()} title={editor.error.clone()} onclick={edit.reform(|_| LogEditorAction::Start)}>{ phrase!("editor.start").text() }</button>
+                <button class="btn primary" disabled={editor.error().is_some()} title={editor.error().clone()} onclick={edit.reform(|_| LogEditorAction::Start)}>{ phrase!("editor.start").text() }</button>
                 { for FIGURES.iter().map(figure) }
             </p>
             if puzzle.is_none() && table.is_ok() { { text } }
             <div id="puzzle-notes" data-announce="">{ verdict }{ for notes.iter().filter(|_| error.is_none()).map(|note| html! { <p>{ note }</p> }) }</div>
-            if puzzle.is_some() && editor.error.is_none() { { grid } }
+            if puzzle.is_some() && editor.error().is_none() { { grid } }
             <p>{ phrase!("editor.beginning").text() }</p>
         </div>
     }
@@ -113,7 +113,7 @@ struct GridProps {
 /// Draws a button for each term, and the table of entries. Pressing an entry gives it the chosen term.
 #[component]
 fn Grid(GridProps { editor, edit }: &GridProps) -> Html {
-    let table = &editor.logs.table;
+    let table = editor.table();
     let highest = table.logs.iter().flatten().copied().max().unwrap_or(1);
     // The chosen term, or `None` if the eraser is chosen.
     let chosen = use_state(|| Some(highest));

@@ -36,7 +36,7 @@ pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &C
     // A new element begins at its top, so the long answer to *Why?* doesn't inherit the short one's scroll position.
     let key = if tool == Tool::Why && page.run.explanation.is_some() { "long-answer" } else { tool.id() };
     let offers_statements = matches!(tool, Tool::Settings | Tool::Rules)
-        || tool == Tool::Commands && page.run.stage.help.is_some();
+        || tool == Tool::Commands && page.run.commands.help().is_some();
     html! {
         <section class="tool" aria-label={tool.name()} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ tool.name() }</h2>
@@ -118,7 +118,7 @@ fn content(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<
 }
 
 fn commands(page: &RunPage, send: &Callback<Msg>) -> Html {
-    if let Some(help) = &page.run.stage.help {
+    if let Some(help) = page.run.commands.help() {
         return field::help(help, page, send);
     }
     commands::view(page, send)

@@ -162,7 +162,11 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
             return Some(views::close_up(model.run()));
         }
         ("roles", _) => return Some(views::roles_in_paper_words(model.run())),
-        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.run().output.entries().last()),
+        _ => assert!(
+            run_command_line(model, step),
+            "{step}: {:?}",
+            model.run().commands.output().entries().last()
+        ),
     }
     model.with_run(|run, role, cx| transcript::sync(run, role, cx, false));
     None

@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 
 use crate::base::direction::Direction;
 use crate::features::article::state::Article;
-use crate::features::commands;
 use crate::features::commands::console::command::{self, Entrance};
 use crate::features::commands::state::Mistake;
 use crate::features::lessons::steps;
@@ -86,7 +85,7 @@ pub(crate) fn run_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &
         .map_err(|it| Mistake::from(it).reason)?;
     // The article's next message may ask for the result.
     run.timeline.complete_seek();
-    commands::keep_watching(run);
+    run.guide.keep_watching(&run.timeline);
     Ok(())
 }
 

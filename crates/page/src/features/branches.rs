@@ -18,7 +18,6 @@ use crate::facts;
 use crate::features::branches::state::{Branch, BranchAction, Branches, UndoStep, branch, unique_name};
 use crate::features::branches::undo::{load_state, redo, undo};
 use crate::features::commands::console::line::LineContent;
-use crate::features::commands::queue::state::Queue;
 use crate::features::compare::state::OtherRun;
 use crate::features::runs::state::{MAIN_BRANCH, show_name};
 use crate::model::activity::Role;
@@ -48,8 +47,8 @@ pub(crate) fn fork_from(
     before: &UndoStep,
     statement: &Statement,
 ) -> String {
-    run.stage.queue = Queue::default();
-    run.stage.queue.leaving = list_leaving(run, before);
+    let leaving = list_leaving(run, before);
+    run.commands.begin_branch(leaving);
     if run.branches.all.is_empty() {
         let trunk = branch(before, 0, MAIN_BRANCH.into(), None);
         run.branches.all = Rc::new(vec![trunk]);

@@ -68,7 +68,7 @@ fn update_scene(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>)
     }
     let page = cx.page(run, role);
     let range = find_range(&page);
-    let waiting_commands = run.stage.queue.len();
+    let waiting_commands = run.commands.queue().len();
     let frame = &run.timeline.throttled_frame().frame;
     let is_current = run.chart.scene.as_ref().is_some_and(|scene| {
         Rc::ptr_eq(&scene.frame, frame)
@@ -109,7 +109,7 @@ pub fn collect_record(page: &RunPage) -> ClientRecord {
     {
         record = replayed.clone();
     }
-    for waiting in page.run.stage.queue.commands() {
+    for waiting in page.run.commands.queue().commands() {
         record.add_unsent(&waiting.statement, waiting.entered_at);
     }
     record

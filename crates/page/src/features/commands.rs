@@ -1,6 +1,6 @@
 //! The one path of a command, whether it was typed, pasted, pressed or sent by an article: `execute`.
 //!
-//! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call `release_due`.
+//! A managed command may have to wait in the queue. Whatever lets time pass must therefore call `release_due`.
 
 pub mod answers;
 mod apply;
@@ -22,7 +22,7 @@ use crate::features::commands::console::line::{CommandReply, LineContent, Unreco
 use crate::features::commands::named_clients::{NamedClients, mentions};
 use crate::features::commands::newcomers::Newcomers;
 use crate::features::commands::queue::state::{Waiting, WaitingId};
-use crate::features::commands::state::Stage;
+use crate::features::commands::state::Commands;
 use crate::features::lessons::requests::names_client;
 use crate::model::activity::Role;
 use crate::model::context::Context;
@@ -32,6 +32,7 @@ use crate::recording::{Author, CommandLine, Moment, Turn};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
 use crate::timeline;
+use crate::timeline::Timeline;
 use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::words::language::phrase;
 
@@ -129,7 +130,7 @@ pub(crate) fn execute(
     let is_free_play = cx.page(run, role).policy().takes_turns();
     let keeps_clients = manner == Manner::Exact || line.names_client;
     if is_free_play && keeps_clients && !cx.visitor.runs_lines_exactly {
-        avoid_named_clients(run, &mut line);
+        avoid_named_clients(&run.commands, &run.timeline, &mut line);
     }
     let manner = if is_free_play { manner } else { Manner::Exact };
     if manner == Manner::Exact || line.names_client || !takes_turns(&line.statements) {
@@ -146,9 +147,9 @@ pub(crate) fn execute(
 
 /// Gives a line's requests to another client if the visitor has named theirs, but not in this line.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn avoid_named_clients(run: &mut Run, line: &mut EnteredLine) {
-    let named = run.stage.named_clients.updated(run.timeline.player());
-    let cluster = &run.timeline.player().checked().cluster;
+fn avoid_named_clients(commands: &Commands, timeline: &Timeline, line: &mut EnteredLine) {
+    let named = commands.find_named_clients(timeline);
+    let cluster = &timeline.player().checked().cluster;
     let other = match line.author {
         // Typed requests keep their order by waiting at one client.
         Author::Typed => named.list_lendable(cluster).next(),
@@ -197,7 +198,7 @@ fn run_in_turn(
     run.timeline.finish_seek();
     // A new branch begins without waiting commands.
     let has_company = !apply::begins_branch(&cx.page(run, role));
-    if queue::is_due(&run.stage, &run.timeline.player().checked().cluster, &statement, has_company) {
+    if queue::is_due(&run.commands, &run.timeline.player().checked().cluster, &statement, has_company) {
         let outcome = run_now(run, role, cx, line, Manner::Managed, Wait::default())?;
         // The cluster hasn't settled as long as that lets another command go.
         while matches!(statement, Statement::Settle(_)) && release_due(run, role, cx) {
@@ -213,11 +214,12 @@ fn run_in_turn(
         return Ok(outcome);
     }
     // `expect reply` must not take an earlier request's reply for that of a waiting one.
-    let asker = run.last_statement.asker.filter(|_| queue::is_change(&statement));
-    run.last_statement = LastStatement { asker, ..LastStatement::since(run.timeline.player()) };
+    let asker = run.commands.last_statement.asker.filter(|_| queue::is_change(&statement));
+    run.commands.begin_line_after(asker, &run.timeline);
     let waiting = CommandLine { text: line.text.clone(), ..CommandLine::by(line.author) };
-    statements::enqueue(run, role, cx, &statement, waiting)
-        .inspect_err(|why| list_unrecorded(run, line, CommandReply::Refused(why.clone())))
+    statements::enqueue(run, role, cx, &statement, waiting).inspect_err(|why| {
+        list_unrecorded(&mut run.commands, &run.timeline, line, CommandReply::Refused(why.clone()))
+    })
 }
 
 /// Runs all statements of a line, which has waited so long. The recording gets the line, or else the console does.
@@ -243,19 +245,21 @@ fn run_now(
     }
     match refusal.clone() {
         Some(why) if recorded.continues || line.has_passed_time => {
-            list_unrecorded(run, line, CommandReply::PartlyRefused(why))
+            list_unrecorded(&mut run.commands, &run.timeline, line, CommandReply::PartlyRefused(why))
         }
-        Some(why) => list_unrecorded(run, line, CommandReply::Refused(why)),
-        None if outcome == Outcome::Sent => list_unrecorded(run, line, CommandReply::Sent(None)),
+        Some(why) => list_unrecorded(&mut run.commands, &run.timeline, line, CommandReply::Refused(why)),
+        None if outcome == Outcome::Sent => {
+            list_unrecorded(&mut run.commands, &run.timeline, line, CommandReply::Sent(None))
+        }
         None => {}
     }
     refusal.map_or(Ok(outcome), Err)
 }
 
-fn list_unrecorded(run: &mut Run, line: EnteredLine, reply: CommandReply) {
+fn list_unrecorded(commands: &mut Commands, timeline: &Timeline, line: EnteredLine, reply: CommandReply) {
     let EnteredLine { statements, author, text, .. } = line;
     let statement = <[Statement; 1]>::try_from(statements).ok().map(|[only]| only);
-    run.list_command(Unrecorded { author, text, statement, is_for_page: false, reply });
+    commands.list_command(timeline, Unrecorded { author, text, statement, is_for_page: false, reply });
 }
 
 /// Runs one statement at once. In a managed run, a server that it brings into a split joins one side.
@@ -271,12 +275,12 @@ fn run_statement(
     let cluster = &run.timeline.player().checked().cluster;
     let is_managed = manner == Manner::Managed;
     let chooses_client = is_managed && !names_client;
-    run.stage.named_clients = run.stage.named_clients.updated(run.timeline.player());
+    run.commands.named_clients = run.commands.find_named_clients(&run.timeline);
     if chooses_client {
-        address_request(&mut statement, &run.stage, &run.stage.named_clients, cluster);
+        address_request(&mut statement, &run.commands, &run.commands.named_clients, cluster);
     }
     if line.author != Author::Script {
-        order::record_request(&mut run.stage, cluster, &statement, !chooses_client);
+        order::record_request(&mut run.commands, cluster, &statement, !chooses_client);
     }
     let mut leaving = None;
     if is_managed && let Statement::Remove { server, .. } = &mut statement {
@@ -285,12 +289,11 @@ fn run_statement(
     }
     let newcomers =
         (is_managed && cluster.network.any_cut()).then(|| Newcomers::of(cluster, &statement)).flatten();
-    run.last_statement =
-        LastStatement { asker: run.last_statement.asker, ..LastStatement::since(run.timeline.player()) };
+    run.commands.begin_line(&run.timeline);
     let outcome = statements::apply(run, role, cx, statement, line)?;
-    run.stage.named_clients.add_latest(run.timeline.player());
+    run.commands.named_clients.add_latest(run.timeline.player());
     newcomers.into_iter().for_each(|newcomers| newcomers.place(run, role, cx));
-    run.stage.queue.leaving.extend(leaving);
+    run.commands.queue.leaving.extend(leaving);
     Ok(outcome)
 }
 
@@ -301,7 +304,7 @@ pub fn send_now(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId)
         let end = Moment::end_of(run.timeline.latest());
         run.timeline.seek_towards(end);
     }
-    if run.timeline.is_present() && run.stage.queue.get(id).is_some() {
+    if run.timeline.is_present() && run.commands.queue.get(id).is_some() {
         branches::push_step(run, role, cx);
         release(run, role, cx, id);
         branches::record_playhead(run);
@@ -311,22 +314,22 @@ pub fn send_now(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId)
 /// Takes a waiting command out of the queue, as a step that can be undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn cancel(run: &mut Run, role: &Role, cx: &mut Context, id: WaitingId) {
-    if run.stage.queue.get(id).is_none() {
+    if run.commands.queue.get(id).is_none() {
         return;
     }
     branches::push_step(run, role, cx);
-    queue::withdraw_warning(&run.stage, &mut cx.screen.notice);
-    run.stage.queue.remove(id, false);
-    report_finished_paste(run);
+    queue::withdraw_warning(&run.commands, &mut cx.screen.notice);
+    run.commands.queue.remove(id, false);
+    report_finished_paste(&mut run.commands, &run.timeline);
 }
 
 /// Runs a waiting command.
 fn release(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
-    if let Some(Waiting { statement, line, entered_at, .. }) = run.stage.queue.remove(id, true) {
+    if let Some(Waiting { statement, line, entered_at, .. }) = run.commands.queue.remove(id, true) {
         let wait = Wait { waited: run.timeline.player().now().max(entered_at) - entered_at, turn: line.turn };
         let line = EnteredLine { text: line.text, ..EnteredLine::of(statement, line.author) };
         continue_branch(run, role, cx, line, wait);
-        report_finished_paste(run);
+        report_finished_paste(&mut run.commands, &run.timeline);
     }
 }
 
@@ -340,16 +343,16 @@ fn continue_branch(run: &mut Run, role: &mut Role, cx: &mut Context, line: Enter
 }
 
 /// Prints the summary of a paste, if its last waiting line has just left the queue.
-fn report_finished_paste(run: &mut Run) {
-    if let Some(ran) = run.stage.queue.take_finished_paste().filter(|ran| *ran > 1) {
-        run.print(LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
+fn report_finished_paste(commands: &mut Commands, timeline: &Timeline) {
+    if let Some(ran) = commands.queue.take_finished_paste().filter(|ran| *ran > 1) {
+        commands.print(timeline, LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
     }
 }
 
 /// Chooses the client and the server for a request. Any other statement stays as it is.
 pub(crate) fn address_request(
     statement: &mut Statement,
-    stage: &Stage,
+    commands: &Commands,
     named: &NamedClients,
     cluster: &Cluster,
 ) {
@@ -358,19 +361,19 @@ pub(crate) fn address_request(
         *client = watcher.or_else(|| named.list_idle(cluster).next()).unwrap_or(*client);
         // A client never repeats a request that names its server.
         if operation.how == ReadMode::AsSet {
-            operation.at = operation.at.or(queue::target(stage, cluster));
+            operation.at = operation.at.or(queue::target(commands, cluster));
         }
     }
 }
 
 /// Runs all waiting commands that are due, and switches off removed servers. Returns whether it ran a statement.
 pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
-    if run.stage.is_idle() || run.timeline.seek_goal().is_some() || !run.timeline.is_present() {
+    if run.commands.is_idle() || run.timeline.seek_goal().is_some() || !run.timeline.is_present() {
         return false;
     }
-    let LastStatement { after, refused, .. } = run.last_statement.clone();
+    let LastStatement { after, refused, .. } = run.commands.last_statement.clone();
     let mut has_run = false;
-    while let Some(due) = queue::find_due(&mut run.stage, &run.timeline.player().checked().cluster) {
+    while let Some(due) = queue::find_due(&mut run.commands, &run.timeline.player().checked().cluster) {
         match due {
             queue::Due::Command(id) => release(run, role, cx, id),
             queue::Due::SwitchOff(server) => continue_branch(
@@ -385,8 +388,9 @@ pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> b
     }
     if has_run {
         // `expect` and `run until` still ask about the line that the user entered last.
-        run.last_statement = LastStatement { after, refused, asker: run.last_statement.asker };
-        keep_watching(run);
+        run.commands.last_statement =
+            LastStatement { after, refused, asker: run.commands.last_statement.asker };
+        run.guide.keep_watching(&run.timeline);
     }
     has_run
 }
@@ -396,7 +400,7 @@ pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> b
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
 pub(crate) fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    let is_batched = run.stage.queue.len() > UNBATCHED_COMMANDS;
+    let is_batched = run.commands.queue.len() > UNBATCHED_COMMANDS;
     let hurried = run.timeline.is_batching();
     run.timeline.set_batching(hurried || is_batched);
     release_due(run, role, cx);
@@ -405,12 +409,12 @@ pub(crate) fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Conte
 
 /// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due.
 pub(crate) fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time) {
-    if run.stage.is_idle() || run.timeline.seek_goal().is_some() {
+    if run.commands.is_idle() || run.timeline.seek_goal().is_some() {
         return;
     }
     timeline::jump(run, |run| {
         for _ in 0..MAX_STATEMENT_EVENTS {
-            if run.stage.is_idle() || !advance_towards(run, end) {
+            if run.commands.is_idle() || !advance_towards(&run.commands, &mut run.timeline, end) {
                 break;
             }
             release_during_jump(run, role, cx);
@@ -420,20 +424,14 @@ pub(crate) fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, en
 
 /// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes
 /// by `end`.
-pub(crate) fn advance_towards(run: &mut Run, end: Time) -> bool {
-    let event = run.timeline.player().next_at().filter(|at| *at <= end);
-    let limit = order::find_next_limit(&run.stage, &run.timeline.player().checked().cluster);
+pub(crate) fn advance_towards(commands: &Commands, timeline: &mut Timeline, end: Time) -> bool {
+    let event = timeline.player().next_at().filter(|at| *at <= end);
+    let limit = order::find_next_limit(commands, &timeline.player().checked().cluster);
     match limit.filter(|limit| *limit < event.unwrap_or(end)) {
         Some(limit) => {
-            run.timeline.play_until(limit);
+            timeline.play_until(limit);
             true
         }
-        None => event.is_some() && run.timeline.play_event(),
+        None => event.is_some() && timeline.play_event(),
     }
-}
-
-/// Keeps the headline and the short waits, which a statement from elsewhere ends.
-pub(crate) fn keep_watching(run: &mut Run) {
-    run.guide.statement_event = None;
-    run.guide.shortens_waits = !run.timeline.is_in_lesson();
 }

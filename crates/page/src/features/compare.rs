@@ -274,7 +274,7 @@ fn find_branch(run: &Run, id: u32) -> Option<ComparedRun> {
             name: run.branches.name().into(),
             recording,
             latest: run.timeline.latest(),
-            queue: run.stage.queue.clone(),
+            queue: run.commands.queue().clone(),
         });
     }
     let branch = run.branches.get(id)?;
@@ -302,7 +302,7 @@ fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, St
                 name,
                 recording,
                 latest: run.timeline.latest(),
-                queue: run.stage.queue.clone(),
+                queue: run.commands.queue().clone(),
             };
             Ok(Some([titled(own_title, own.clone()), titled(title, changed)]))
         }

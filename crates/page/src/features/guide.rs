@@ -45,8 +45,9 @@ const MAX_FRAME_DURATION: f64 = 120_000.0;
 
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
 pub fn adapt_offer(page: &RunPage, offer: Offer) -> Offer {
-    let offer = story::write_after(page.run.stage.queue.statements(), offer);
-    let mut offer = story::redirect_write(&page.run.timeline.frame().cluster, offer, page.run.stage.target);
+    let offer = story::write_after(page.run.commands.queue().statements(), offer);
+    let mut offer =
+        story::redirect_write(&page.run.timeline.frame().cluster, offer, page.run.commands.target());
     if let Some(lesson) = page.lesson() {
         offer = fit_to_task(lesson, offer);
     }
@@ -85,7 +86,7 @@ pub fn awaits_play(run: &Run) -> bool {
     let has_acted = run.timeline.now() >= run.timeline.latest()
         && run.timeline.player().events().last().is_none_or(|event| is_action(&event.trigger))
         && run.timeline.player().next_at().is_some();
-    run.timeline.playback().is_pause_chosen() && (has_acted || !run.stage.queue.is_empty())
+    run.timeline.playback().is_pause_chosen() && (has_acted || !run.commands.queue().is_empty())
 }
 
 /// Returns the tour's next step and the card about the user's last action; `None` where the page doesn't guide.
@@ -145,33 +146,33 @@ pub fn suggestion(run: &Run) -> Option<ServerId> {
 }
 
 /// Advances the guide by `wall` real microseconds. It runs during the jump in which playback has advanced.
-pub fn tick(run: &mut Run, wall: f64) {
-    run.guide.idle_time = run.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
-    if run.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
-        && run.guide.writes_example
-        && !run.guide.has_only_auto_write
-        && let Some(leader) = run.timeline.player().checked().cluster.leader()
+pub fn tick(guide: &mut Guide, timeline: &mut Timeline, wall: f64) {
+    guide.idle_time = guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
+    if guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
+        && guide.writes_example
+        && !guide.has_only_auto_write
+        && let Some(leader) = timeline.player().checked().cluster.leader()
     {
-        run.guide.has_only_auto_write =
-            run.timeline.act(story::first_write(leader), CommandLine::by(Author::Page)).is_ok();
+        guide.has_only_auto_write =
+            timeline.act(story::first_write(leader), CommandLine::by(Author::Page)).is_ok();
     }
-    if run.guide.shortens_waits && !Rc::ptr_eq(&run.timeline.player().frame(), run.timeline.frame()) {
-        shorten_waits(run);
+    if guide.shortens_waits && !Rc::ptr_eq(&timeline.player().frame(), timeline.frame()) {
+        shorten_waits(timeline);
     }
 }
 
 /// Fast-forwards to an election, and lets a client give up on a dead server.
-fn shorten_waits(run: &mut Run) {
-    let cluster = &run.timeline.player().checked().cluster;
+fn shorten_waits(timeline: &mut Timeline) {
+    let cluster = &timeline.player().checked().cluster;
     let scene = Scene::of(cluster);
     let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
     let fast_forwards = scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
     // A statement at an earlier playhead position would replace the rest of the run.
-    let is_present = run.timeline.player().now() > run.timeline.latest();
+    let is_present = timeline.player().now() > timeline.latest();
     if let Some(timeout) = story::prompt_retry(cluster).filter(|_| is_present) {
-        _ = run.timeline.act(timeout, CommandLine::by(Author::Page));
+        _ = timeline.act(timeout, CommandLine::by(Author::Page));
     }
-    run.timeline.playback_mut().fast_forwards = fast_forwards;
+    timeline.playback_mut().fast_forwards = fast_forwards;
 }
 
 /// Updates what depends on the rest of the model, after each message.

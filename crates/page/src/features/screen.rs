@@ -7,7 +7,6 @@ pub mod preferences;
 use std::rc::Rc;
 
 use crate::base::selection::Selection;
-use crate::features::commands;
 use crate::features::compare::state::RunComparison;
 use crate::features::lessons;
 use crate::features::lessons::state::LessonState;
@@ -123,7 +122,7 @@ pub fn sync(run: &mut Run, screen: &mut Screen) {
         run.timeline.playback_mut().lift(Pause::Why);
     }
     run.compare.sync(&mut run.timeline, screen);
-    if run.stage.log_editor.is_none() {
+    if run.log_editor.is_none() {
         screen.close_if_open(Tool::Editor);
     }
     if screen.expanded_menu != run.selection {
@@ -180,7 +179,7 @@ pub(crate) fn go_to_console(role: &Role, cx: &mut Context) {
 /// Resumes playback after a command, and uncovers the ring, so that the user can watch the result. If the user chose to
 /// pause, playback stays paused.
 pub(crate) fn watch_command(run: &mut Run, role: &Role, cx: &mut Context) {
-    commands::keep_watching(run);
+    run.guide.keep_watching(&run.timeline);
     if role.behaviour(cx.surface).resumes_after_command() {
         run.timeline.playback_mut().resume();
         cx.screen.close_if_open(Tool::Why);

@@ -24,6 +24,7 @@ use crate::model::run::Run;
 use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
+use crate::timeline::last_statement::last_event_id;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -167,10 +168,10 @@ fn start(run: &mut Run, stops_after_line: bool) {
 /// Runs one frame's batch of lines.
 #[inline(never)]
 pub(crate) fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    let first = last_event_id(run);
+    let first = last_event_id(run.timeline.player()).0;
     let mut lines = 0;
     while lines < MAX_LINES_PER_FRAME
-        && last_event_id(run).saturating_sub(first) < MAX_EVENTS_PER_FRAME
+        && last_event_id(run.timeline.player()).0.saturating_sub(first) < MAX_EVENTS_PER_FRAME
         && run.timeline.runs_script()
         && run.timeline.seek_goal().is_none()
     {
@@ -188,9 +189,4 @@ pub(crate) fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
     if run.script_progress.opens_story {
         open_story_at_end(run, role, cx);
     }
-}
-
-/// Returns the id of the latest event.
-fn last_event_id(run: &Run) -> u64 {
-    run.timeline.player().events().last().map_or(0, |event| event.id.0)
 }

@@ -1,7 +1,4 @@
-//! The stage's controls: the command field with its answers, the seat and the menus.
-//!
-//! Every button here is a command. Outside lessons, the stage takes care of it: it chooses a free client and a leader,
-//! lets a command wait for its turn, and switches a removed server off.
+//! The controls around the ring: the seat, the menus and the buttons for faults. Each of them sends a command.
 
 pub mod action_list;
 pub mod actions;
@@ -43,9 +40,9 @@ const MAX_SEATED_SERVERS: usize = 9;
 
 /// Returns the server that the seat adds; `None` if there is no room for one.
 pub fn next_server(run: &Run) -> Option<ServerId> {
-    let next = run.stage.unused_server(&run.timeline.frame().cluster);
+    let next = run.commands.unused_server(&run.timeline.frame().cluster);
     let drawn = seated_servers(&run.timeline.frame().cluster).count()
-        + run.stage.waiting_servers(&run.timeline).len();
+        + run.commands.waiting_servers(&run.timeline).len();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
 }
 
@@ -108,7 +105,7 @@ pub(crate) fn open_tool(run: &mut Run, role: &mut Role, cx: &mut Context, tool: 
         cx.effects.push(Effect::FocusRail);
     }
     if tool == Tool::Editor {
-        log_editor::open(run, cx);
+        log_editor::open(&mut run.log_editor, &run.timeline, cx.screen);
     } else if tool == Tool::Why && cx.screen.tool() != Some(tool) {
         guide::explain(run, role, cx);
     } else {

@@ -216,7 +216,7 @@ impl<'a> Navigator<'a> {
         *self.run.timeline.segment_mut() = segment;
         self.run.guide.upcoming_sentence = sentence;
         // Shortening a wait adds a statement, which would move the stop.
-        self.run.guide.shortens_waits = false;
+        self.run.guide.stop_shortening_waits();
         self.run.timeline.playback_mut().reading_time_left = 0.0;
         self.run.timeline.playback_mut().play();
         self.run.viewport.return_to_playhead();

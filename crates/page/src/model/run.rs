@@ -4,16 +4,16 @@ use crate::base::selection::Selection;
 use crate::features::branches::state::{Branches, StepScope};
 use crate::features::chart::state::ChartState;
 use crate::features::commands::console::issued::Listing;
-use crate::features::commands::console::line::{LineContent, Position, Unrecorded};
-use crate::features::commands::console::output::{Output, Slot};
-use crate::features::commands::state::Stage;
-use crate::features::commands::transcript::state::Transcript;
+use crate::features::commands::console::line::LineContent;
+use crate::features::commands::console::output::Output;
+use crate::features::commands::state::Commands;
 use crate::features::compare::state::Compare;
 use crate::features::demo::state::Demo;
 use crate::features::events::tool::Events;
 use crate::features::guide::state::Guide;
 use crate::features::history::viewport::Viewport;
 use crate::features::inside::state::Inside;
+use crate::features::log_editor::state::LogEditor;
 use crate::features::reads::Comparison;
 use crate::features::runs::state::TextHash;
 use crate::features::script::state::{ScriptProgress, ScriptRunner};
@@ -28,7 +28,6 @@ use crate::sim::statement::Setup;
 use crate::story::TriedActions;
 use crate::story::inside::CloseUp;
 use crate::timeline::Timeline;
-use crate::timeline::last_statement::LastStatement;
 use std::rc::Rc;
 
 /// A timeline, and the state of each feature that looks into it.
@@ -41,10 +40,6 @@ pub struct Run {
     /// Why the latest save has failed; `None` if it hasn't.
     pub save_error: Option<String>,
     pub timeline: Timeline,
-    /// What the console has printed in the open branch.
-    pub output: Rc<Output>,
-    /// The outcome of the latest statement, for `expect`.
-    pub last_statement: LastStatement,
     pub selection: Option<Selection>,
     pub events: Events,
     /// The hovered or focused item.
@@ -72,8 +67,9 @@ pub struct Run {
     pub is_large: bool,
     pub guide: Guide,
     pub demo: Demo,
-    pub stage: Stage,
-    pub transcript: Transcript,
+    pub commands: Commands,
+    /// The tool *Edit the logs*; `None` until it is opened.
+    pub log_editor: Option<Rc<LogEditor>>,
     pub inside: Inside,
 }
 
@@ -103,8 +99,6 @@ impl Run {
             seen: None,
             save_error: None,
             timeline: Timeline::new(player),
-            output: Rc::default(),
-            last_statement: LastStatement::default(),
             selection: None,
             events: Events::default(),
             hovered: None,
@@ -122,9 +116,9 @@ impl Run {
             told_of_origin: false,
             guide: Guide::default(),
             demo: Demo::default(),
-            stage: Stage::default(),
+            commands: Commands::default(),
             inside: Inside::default(),
-            transcript: Transcript::default(),
+            log_editor: None,
         }
     }
 
@@ -138,14 +132,12 @@ impl Run {
         self.guide.tried = TriedActions { latest: None, ..old.guide.tried };
 
         self.inside = old.inside.for_next_run();
-        self.demo = Demo { no_ending_after: None, ..old.demo };
+        self.demo = old.demo;
+        self.demo.restore_ending(None);
         self.read_comparison = Rc::new(Comparison::of_key(old.read_comparison.key()));
         self.branches = old.branches;
         self.branches.begin();
-        self.output = old.output;
-        self.transcript = old.transcript;
-        self.clear_transcript();
-        self.transcript.source = None;
+        self.commands.succeed(old.commands, &self.timeline);
         self.step_scope = old.step_scope;
         // The next step of a lesson often continues the same run. Check the History's layout again instead of clearing
         // it, so that the picture doesn't jump.
@@ -190,41 +182,16 @@ impl Run {
 
     /// Returns the open branch as *Commands* reads it.
     pub fn listing(&self) -> Listing<'_> {
-        Listing::of(self.timeline.player(), &self.output, self.timeline.now())
+        Listing::of(self.timeline.player(), self.commands.output(), self.timeline.now())
     }
 
     pub(crate) fn output_mut(&mut self) -> &mut Output {
-        Rc::make_mut(&mut self.output)
+        self.commands.output_mut()
     }
 
     /// Adds a line to the transcript.
     pub fn print(&mut self, line: LineContent) {
-        let position = self.position_in_output();
-        self.output_mut().print(position, line);
-    }
-
-    fn position_in_output(&self) -> Position {
-        Position {
-            next_waiting: self.stage.queue.next_id(),
-            ..Position::of(self.timeline.player(), self.timeline.now())
-        }
-    }
-
-    /// Returns the place below all lines of the transcript.
-    pub(crate) fn find_end_of_output(&self) -> Slot {
-        self.output.find_end(self.position_in_output())
-    }
-
-    /// Adds a command to the transcript that has left no statement in the recording.
-    pub(crate) fn list_command(&mut self, command: Unrecorded) {
-        let slot = self.find_end_of_output();
-        self.output_mut().add_command(slot, command);
-    }
-
-    /// Empties the transcript. The statements so far stay in the recording.
-    pub(crate) fn clear_transcript(&mut self) {
-        let recorded = self.timeline.player().recording().acts.len();
-        self.output_mut().clear(recorded);
+        self.commands.print(&self.timeline, line);
     }
 }
 

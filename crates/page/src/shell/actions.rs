@@ -19,11 +19,11 @@ use crate::model::msg::Effect;
 use crate::model::page::Page;
 use crate::model::panes::Pane;
 use crate::model::policy::{Delivery, Refusal};
-use crate::model::run::Run;
 use crate::recording::link::locks::Lock;
 use crate::shell::dispatch::dispatch;
 use crate::shell::model::Model;
 use crate::shell::update::finish;
+use crate::timeline::Timeline;
 
 /// Carries out an action, unless it is refused.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -71,7 +71,7 @@ pub(super) fn act(model: &mut Model, action: Action) {
     let time_use = TimeUse::of(&action);
     // While the run is paused, stopping a script or a skip is all that the button does.
     if time_use != TimeUse::None
-        && model.try_with_run(|run, _, _| stop_job(run)).unwrap_or_default()
+        && model.try_with_run(|run, _, _| stop_job(&mut run.timeline)).unwrap_or_default()
         && action == Action::Time(TimeAction::PlayOrPause)
         && !model.page().is_playing()
     {
@@ -131,17 +131,17 @@ impl TimeUse {
 }
 
 /// Stops a script or a skip. Returns whether one was under way.
-pub(super) fn stop_job(run: &mut Run) -> bool {
-    let was_under_way = run.timeline.runs_script() || run.timeline.take_skip().is_some();
+pub(super) fn stop_job(timeline: &mut Timeline) -> bool {
+    let was_under_way = timeline.runs_script() || timeline.take_skip().is_some();
     if was_under_way {
-        run.timeline.stop_script();
+        timeline.stop_script();
     }
     was_under_way
 }
 
 /// Records that the visitor has done something, which ends the idle time and any word that they were typing.
 pub(super) fn note_visitor(model: &mut Model) {
-    model.with_run(|run, _, _| run.guide.idle_time = None);
+    model.with_run(|run, _, _| run.guide.end_idle_time());
     model.last_key = None;
 }
 
@@ -162,5 +162,5 @@ fn prepare(model: &mut Model, action: &Action, time_use: TimeUse) {
         model.place.screen.open.set(Pane::History, true);
         model.with_run(|run, role, cx| history::sync(run, role, cx, None));
     }
-    model.with_run(|run, _, _| controls::before_action(&mut run.stage, action));
+    model.with_run(|run, _, _| controls::before_action(&mut run.commands, action));
 }

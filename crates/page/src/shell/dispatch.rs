@@ -9,7 +9,6 @@ use crate::features::be_a_server::state::{PracticeAction, Source};
 use crate::features::branches;
 use crate::features::chart;
 use crate::features::commands;
-use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::editing;
 use crate::features::commands::skip;
 use crate::features::compare;
@@ -40,8 +39,8 @@ use crate::features::{events, why};
 use crate::figures;
 use crate::lesson::hand_in::is_saved_hand_in;
 use crate::model::action::{
-    Action, DownloadAction, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, RingAction,
-    SeekAction, TimeAction, ToolAction,
+    Action, DownloadAction, FieldAction, LeaveAction, OpenAction, PageAction, RingAction, SeekAction,
+    TimeAction, ToolAction,
 };
 use crate::model::activity::{Move, Role};
 use crate::model::context::Context;
@@ -54,7 +53,7 @@ use crate::shell::actions::act;
 use crate::shell::drafts;
 use crate::shell::model::Model;
 use crate::shell::runs::opening;
-use crate::shell::{self, exercises, next, saving, scenarios, search, settings, sharing, typing};
+use crate::shell::{self, exercises, next, saving, scenarios, search, settings, sharing};
 use crate::timeline::job::SkipTarget;
 use crate::words::language::{name_rule, phrase};
 
@@ -64,7 +63,9 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Command(command) => {
             model.with_run(|run, role, cx| commands::controls::run_command(run, role, cx, command))
         }
-        Action::Queue(action) => model.with_run(|run, role, cx| update_queue(run, role, cx, action)),
+        Action::Queue(action) => {
+            model.with_run(|run, role, cx| commands::controls::update_queue(run, role, cx, action))
+        }
         Action::Seek(SeekAction::Latest)
             if model.services.live.is_some() && shell::live::go_to_present(model) => {}
         Action::Time(TimeAction::PlayOrPause)
@@ -90,8 +91,10 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Select(Some(Selection::Server(id))) if answers_with_server(model, id) => {}
         Action::Select(selection) => model.with_run(|run, _, cx| select(run, cx, selection)),
         Action::Ring(action) => model.with_run(|run, _, cx| update_ring(run, cx, action)),
-        Action::Edit(edit) => typing::edit(model, edit),
-        Action::Field(action) => update_field(model, action),
+        Action::Edit(edit) => model.with_activity(|activity, cx| editing::edit(activity, cx, edit)),
+        Action::Field(FieldAction::Focus) => model.with_run(|_, role, cx| screen::go_to_command(role, cx)),
+        Action::Field(FieldAction::AskName) => model.with_activity(commands::controls::ask_name),
+        Action::Field(FieldAction::SwitchExactness) => model.visitor.runs_lines_exactly ^= true,
         Action::Tool(ToolAction::Close) => {
             model.with_selection(|selection, cx| screen::close_tool(cx.screen, selection))
         }
@@ -169,17 +172,6 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
     }
 }
 
-fn update_queue(run: &mut Run, role: &mut Role, cx: &mut Context, action: QueueAction) {
-    match action {
-        QueueAction::Cancel(id) => commands::cancel(run, role, cx, id),
-        QueueAction::SendNow(id) => {
-            commands::send_now(run, role, cx, id);
-            screen::watch_command(run, role, cx);
-        }
-        QueueAction::Target(leader) => run.stage.target = Some(leader),
-    }
-}
-
 fn seek(run: &mut Run, role: &Role, cx: &mut Context, action: SeekAction) {
     match action {
         SeekAction::Step(direction) => run.timeline.step(direction),
@@ -213,23 +205,8 @@ fn update_ring(run: &mut Run, cx: &mut Context, action: RingAction) {
         RingAction::SelectNext(kind) => select_next(run, cx, kind),
         RingAction::ExpandMenu(expands) => cx.screen.expanded_menu = run.selection.filter(|_| expands),
         RingAction::StartGrouping => cx.screen.parting = true,
-        RingAction::ReopenAlarm => {
-            run.guide.alarm_reopened_at = Some(run.timeline.player().executed_statement_count())
-        }
+        RingAction::ReopenAlarm => run.guide.reopen_alarm(&run.timeline),
         RingAction::SwapPicture => cx.screen.prefers_logs ^= true,
-    }
-}
-
-fn update_field(model: &mut Model, action: FieldAction) {
-    match action {
-        FieldAction::Focus => model.with_run(|_, role, cx| screen::go_to_command(role, cx)),
-        FieldAction::AskName => {
-            model.with_run(|run, role, cx| {
-                editing::edit(run, role, cx, Edit::Draft(commands::controls::NAME_COMMAND.into()))
-            });
-            model.with_run(|run, _, _| run.stage.asks_name = true);
-        }
-        FieldAction::SwitchExactness => model.visitor.runs_lines_exactly ^= true,
     }
 }
 
@@ -242,7 +219,7 @@ fn update_tool(run: &mut Run, role: &mut Role, cx: &mut Context, action: ToolAct
         }
         ToolAction::Toggle(pane) => panes::toggle(cx.screen, cx.surface, &mut run.selection, pane),
         ToolAction::Explain => guide::explain(run, role, cx),
-        ToolAction::EditLogs => log_editor::open(run, cx),
+        ToolAction::EditLogs => log_editor::open(&mut run.log_editor, &run.timeline, cx.screen),
         // It needs no run, so `dispatch` handles it.
         ToolAction::Close => {}
         ToolAction::Fold => cx.screen.folded ^= true,
@@ -352,7 +329,10 @@ fn update_palette(model: &mut Model, action: PaletteAction) {
 /// Returns the download of the figures as CSV. The file name shows whether rules are switched off.
 fn export_figures(run: &Run) -> Effect {
     let mut figures = run.timeline.frame().figures.up_to(run.timeline.now());
-    run.stage.queue.commands().for_each(|waiting| figures.add_unsent(&waiting.statement, waiting.entered_at));
+    run.commands
+        .queue()
+        .commands()
+        .for_each(|waiting| figures.add_unsent(&waiting.statement, waiting.entered_at));
     let rows = figures::rows(&figures).map(|row| row + "\n");
     let modified = if run.timeline.frame().cluster.rules.are_modified() { " modified Raft" } else { "" };
     let name = format!("{}{modified} figures.csv", run.name);

@@ -87,7 +87,7 @@ pub fn find_caption(page: &RunPage) -> Option<String> {
 /// Returns a copy of the model that presents its story and nothing else.
 pub fn copy_story(page: &RunPage) -> Story {
     let mut run = Box::new(page.run.clone());
-    run.stage = Default::default();
+    run.commands = Default::default();
     run.script = None;
     run.timeline.cancel_seek();
     run.compare = Default::default();

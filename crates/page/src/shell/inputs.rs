@@ -82,7 +82,7 @@ fn update(model: &mut Model, input: Input) {
             article::update(model, request);
         }
         Input::PointerDown { x, y } => {
-            model.try_with_run(|run, _, _| stop_job(run));
+            model.try_with_run(|run, _, _| stop_job(&mut run.timeline));
             note_visitor(model);
             model.with_run(|run, _, _| scrubbing::press(&mut run.viewport, x, y));
         }
@@ -160,8 +160,8 @@ fn press_key(model: &mut Model, press: &KeyPress, at: f64) {
         return;
     }
     model.with_run(|run, _, _| {
-        run.guide.idle_time = None;
-        run.stage.mistake = None;
+        run.guide.end_idle_time();
+        run.commands.dismiss_mistake();
     });
     typing::press(model, press, at, act);
     finish(model, None);

@@ -1,6 +1,5 @@
 //! What the browser has to do after a message, before it draws the page. All else is an [`Effect`](crate::model::msg::Effect).
 
-use std::mem::take;
 use std::rc::Rc;
 
 use crate::features::commands::transcript;
@@ -31,10 +30,8 @@ impl Model {
             ..Outgoing::default()
         };
         if let Some(run) = self.place.activity.run_mut() {
-            outgoing.announcements = take(&mut run.transcript.unspoken);
-            outgoing.has_written_example = run.guide.has_only_auto_write
-                && take(&mut run.guide.writes_example)
-                && self.surface.uses_storage();
+            outgoing.announcements = run.commands.take_unspoken();
+            outgoing.has_written_example = run.guide.take_written_example() && self.surface.uses_storage();
         }
         if self.visitor.course.review_state().is_daily_unsaved {
             outgoing.daily_challenge = Some(Rc::make_mut(&mut self.visitor.course).save_daily());

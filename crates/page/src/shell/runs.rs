@@ -35,10 +35,7 @@ pub fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
     let servers =
         servers.or(own.filter(|run| !run.is_real()).map(|run| run.setup.servers)).unwrap_or(usual.servers);
     if start_new_run(model, Setup { servers, ..usual }, pace) {
-        model.with_run(|run, _, _| {
-            run.guide.idle_time = Some(0.0);
-            run.guide.writes_example = false;
-        });
+        model.with_run(|run, _, _| run.guide.begin_idle_time(false));
         model.effects.push(Effect::OpenNoRun);
     } else {
         // The dialog would hide the notice that says why.

@@ -143,7 +143,7 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     open_run(model, &open.into(), phrase!("share.script").text())?;
     // In a script, `remove` does only what it says.
     model.with_run(|run, _, _| {
-        run.stage.queue.reopened_at = None;
+        run.commands.keep_removed_servers_on();
         run.timeline.playback_mut().slow_down_by_at_most(slowdown);
         run.timeline.playback_mut().play();
     });

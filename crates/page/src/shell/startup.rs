@@ -33,8 +33,9 @@ impl Model {
         } else {
             let is_first_visit = input.runs.is_empty() && !model.visitor.course.review_state().is_returning;
             model.with_run(|run, _, _| {
-                run.guide.idle_time = input.fragment.is_empty().then_some(0.0);
-                run.guide.writes_example = is_first_visit && !input.has_seen_example;
+                if input.fragment.is_empty() {
+                    run.guide.begin_idle_time(is_first_visit && !input.has_seen_example);
+                }
             });
             input
                 .panes

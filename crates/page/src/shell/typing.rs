@@ -2,7 +2,6 @@
 //!
 //! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
 
-use crate::features::commands::console::command::page_commands;
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::editing;
 use crate::features::history::scrubbing::HistoryAction;
@@ -12,11 +11,8 @@ use crate::model::action::{Action, Command, FieldAction};
 use crate::model::keys;
 use crate::model::msg::Effect;
 use crate::model::press::KeyPress;
-use crate::model::run::Run;
-use crate::script::{self, KnownNames};
 use crate::shell::model::{LastKey, Model};
 use crate::shell::saving::schedule_save;
-use std::rc::Rc;
 
 /// Longest pause between two letters of a word, in milliseconds.
 const MAX_PAUSE: f64 = 500.0;
@@ -57,59 +53,35 @@ pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mu
     let zooms =
         model.page().shows_history() && matches!(shortcut, Some(Action::History(HistoryAction::Zoom { .. })));
     let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker && !zooms);
-    match (model.last_key.take(), presented.or(shortcut)) {
+    let last_key = model.last_key.take();
+    let begins_command = |letters: &str| {
+        let run = model.activity().run();
+        run.is_some_and(|run| editing::is_command_prefix(&run.timeline.frame().cluster, letters))
+    };
+    let text = match (last_key, presented.or(shortcut)) {
         (Some(LastKey::Typed { .. }), _) if key == "Enter" => {
-            run_shortcut(model, Action::Command(Command::Submit))
+            return run_shortcut(model, Action::Command(Command::Submit));
         }
-        _ if key == "Enter" => {}
-        (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
+        _ if key == "Enter" => return,
+        (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => key.clone(),
         (Some(LastKey::Shortcut { letter, at, before }), _)
-            if now - at <= MAX_PAUSE
-                && model
-                    .activity()
-                    .run()
-                    .is_some_and(|run| is_command_prefix(run, &format!("{letter}{key}"))) =>
+            if now - at <= MAX_PAUSE && begins_command(&format!("{letter}{key}")) =>
         {
             undo_shortcut(model, *before);
-            type_text(model, &format!("{letter}{key}"), now);
+            letter + key
         }
-        (_, Some(Action::Field(FieldAction::Focus))) => type_text(model, "", now),
+        (_, Some(Action::Field(FieldAction::Focus))) => String::new(),
         (_, Some(shortcut)) => {
-            let may_be_word = key.chars().all(char::is_alphabetic)
-                && model.activity().run().is_some_and(|run| is_command_prefix(run, key));
+            let may_be_word = key.chars().all(char::is_alphabetic) && begins_command(key);
             let before = may_be_word.then(|| Box::new(model.clone()));
             run_shortcut(model, shortcut);
             model.last_key = before.map(|before| LastKey::Shortcut { letter: key.clone(), at: now, before });
+            return;
         }
-        (_, None) => type_text(model, key, now),
-    }
-}
-
-/// Returns whether a line of the console can begin with these letters.
-fn is_command_prefix(run: &Run, letters: &str) -> bool {
-    let (cluster, letters) = (&run.timeline.frame().cluster, letters.to_lowercase());
-    let begins = |word: &str| word.to_lowercase().starts_with(&letters);
-    let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
-    is_client
-        || script::synonyms().any(begins)
-        || page_commands::completions("", cluster).iter().any(|word| begins(word))
-        || script::complete("", &KnownNames::of(cluster)).words.iter().any(|word| begins(word))
-}
-
-/// Edits the command line. While its run loads, it only takes text.
-pub(super) fn edit(model: &mut Model, edit: Edit) {
-    match edit {
-        Edit::Type(text) | Edit::Draft(text) if model.activity().run().is_none() => {
-            Rc::make_mut(&mut model.place.screen.field).type_in(text)
-        }
-        _ => model.with_run(|run, role, cx| editing::edit(run, role, cx, edit)),
-    }
-}
-
-/// Appends text to the command line, and opens it.
-fn type_text(model: &mut Model, text: &str, now: f64) {
+        (_, None) => key.clone(),
+    };
     let draft = format!("{}{text}", model.place.screen.field.input);
-    edit(model, Edit::Draft(draft));
+    model.with_activity(|activity, cx| editing::edit(activity, cx, Edit::Draft(draft)));
     model.effects.push(Effect::FillLine);
     model.last_key = Some(LastKey::Typed { at: now });
 }

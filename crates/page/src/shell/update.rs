@@ -264,7 +264,7 @@ impl PartialEq for RenderKey {
 
 /// Brings all features up to date after a handler. `wall` is the real time that has passed, if the message was a tick.
 pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
-    model.with_run(|run, _, cx| _ = run.stage.help.take_if(|_| cx.screen.tool() != Some(Tool::Commands)));
+    model.with_run(|run, _, cx| run.commands.close_hidden_help(cx.screen.tool()));
     if model.place.screen.overlay() != Some(Overlay::Share)
         && model.place.activity.run_mut().is_some_and(|run| run.timeline.playback_mut().lift(Pause::Share))
         && model.services.live.is_some()
@@ -272,7 +272,7 @@ pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
         shell::live::catch_up(model);
     }
     model.try_with_run(commands::release_due);
-    if model.activity().run().is_some_and(|run| !run.stage.postponed.is_empty()) {
+    if model.activity().run().is_some_and(|run| run.commands.has_postponed_lines()) {
         model.with_run(commands::controls::resume_postponed);
     }
     if let Some(live) = &mut model.services.live {
@@ -362,7 +362,7 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
                 run.step_inside(cx.screen).stop_before_decision(seen);
             }
             run.timeline.age_caption(wall);
-            guide::tick(run, wall);
+            guide::tick(&mut run.guide, &mut run.timeline, wall);
         });
     }
     false

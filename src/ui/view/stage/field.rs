@@ -53,11 +53,12 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         .lesson()
         .and_then(|lesson| lesson.task())
         .map(|_| page.lesson().and_then(|lesson| lesson.at().outlook.client).unwrap_or(ClientId(1)));
-    let targets = queue::target(&page.run.stage, &page.run.timeline.frame().cluster)
-        .zip(queue::other_target(&page.run.stage, &page.run.timeline.frame().cluster))
+    let targets = queue::target(&page.run.commands, &page.run.timeline.frame().cluster)
+        .zip(queue::other_target(&page.run.commands, &page.run.timeline.frame().cluster))
         .filter(|_| page.lesson().is_none() && !page.visitor.runs_lines_exactly);
     // A class must still see the answers while the lecturer corrects a mistake.
-    let has_answers = page.run.stage.mistake.is_none() || page.surface.asks_class() && !page.surface.is_small;
+    let has_answers =
+        page.run.commands.mistake().is_none() || page.surface.asks_class() && !page.surface.is_small;
     let placeholder = if stage::is_in_own_past(page) {
         Some(phrase!("field.placeholder.past").to_string())
     } else if has_tool && page.surface.is_small && guide::awaits_play(page.run) {
@@ -70,9 +71,9 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         <div class="command">
             { example_row(page, send) }
             <Field console={page.screen.field.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(page)} skipping={skip::count_remaining(page.run)} {client} {placeholder} send={send.clone()} />
-            <div class="replies" data-announce={page.run.stage.mistake.is_some().then_some("")}>
+            <div class="replies" data-announce={page.run.commands.mistake().is_some().then_some("")}>
                 if has_answers { { draw_answers(page, send) } }
-                if let Some(it) = &page.run.stage.mistake { { mistake(it, send) } }
+                if let Some(it) = page.run.commands.mistake() { { mistake(it, send) } }
             </div>
             if has_tool && !needs_transcript(page.run) { { transcript_switch(shows_transcript(page), send) } }
         </div>
@@ -107,7 +108,8 @@ fn help_button(tabindex: &'static str, send: &Callback<Msg>) -> Html {
 /// Returns whether the page offers examples: in free play, until a command has been typed.
 pub(crate) fn explains_examples(page: &RunPage) -> bool {
     let is_typed = |item: &Rc<Item>| item.answer().is_some_and(|answer| answer.is_typed);
-    page.layout().narrator == Some(Narrator::Card) && !page.run.transcript.items.iter().any(is_typed)
+    page.layout().narrator == Some(Narrator::Card)
+        && !page.run.commands.transcript().items.iter().any(is_typed)
 }
 
 /// Draws the examples whole, each with what it does.
@@ -139,9 +141,9 @@ pub(crate) fn shows_transcript(page: &RunPage) -> bool {
 
 /// Returns whether the latest answer is only in the tool, because it is help.
 fn needs_transcript(run: &Run) -> bool {
-    let last = run.transcript.items.last().map(|item| &item.content);
+    let last = run.commands.transcript().items.last().map(|item| &item.content);
     let ends_with_help = matches!(last, Some(Content::Output(LineContent::Help(_))));
-    run.stage.help.is_some() || ends_with_help
+    run.commands.help().is_some() || ends_with_help
 }
 
 /// Draws the button with which a phone shows or hides the transcript.
@@ -335,7 +337,7 @@ fn task_topics(page: &Page, send: &Callback<Msg>) -> Html {
 }
 
 fn overview(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let add = format!("add [{}]", page.run.stage.unused_server(&page.run.timeline.frame().cluster));
+    let add = format!("add [{}]", page.run.commands.unused_server(&page.run.timeline.frame().cluster));
     let topics: [(_, &[&str]); 6] = [
         (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),

@@ -111,7 +111,7 @@ fn card(page: &RunPage) -> Vec<String> {
 }
 
 fn field(page: &RunPage) -> Vec<String> {
-    if let Some(mistake) = &page.run.stage.mistake {
+    if let Some(mistake) = page.run.commands.mistake() {
         let offers = mistake.offer.iter().chain(&mistake.alternative).map(|offer| format!("[{offer}]"));
         return vec![join(offers, " "), mistake.reason.clone()];
     }
@@ -245,7 +245,7 @@ fn history(run: &Run) -> String {
 /// Prints the latest requests and changes as *Commands* has them, as far as the field doesn't show them.
 fn commands(page: &RunPage) -> Vec<String> {
     let shown = answers::under_field(page);
-    let answers = page.run.transcript.items.iter().rev().filter_map(|item| item.answer());
+    let answers = page.run.commands.transcript().items.iter().rev().filter_map(|item| item.answer());
     let latest = answers.filter(|answer| answer.server.is_some()).take(MAX_CONSOLE_ANSWERS);
     let others = latest.filter(|answer| shown.iter().all(|(it, _)| it.command != answer.command));
     others.map(|answer| format!("{} → {}", answer.command, answer.to_line())).collect()

@@ -30,11 +30,11 @@ impl UndoStep {
             latest: run.timeline.latest(),
             origin: run.timeline.player().origin(),
             playhead_after: None,
-            console: run.output.clone(),
-            queue: run.stage.queue.clone(),
+            console: run.commands.output().clone(),
+            queue: run.commands.queue().clone(),
             run_name: run.name.clone(),
             text_hash: run.seen,
-            no_ending_after: run.demo.no_ending_after,
+            no_ending_after: run.demo.no_ending_after(),
             is_step: is_staged || run.branches.is_step_again,
         }
     }
@@ -198,7 +198,7 @@ fn restore(run: &mut Run, role: &Role, cx: &mut Context, state: UndoStep) {
         run.compare = Default::default();
     }
     (run.branches.all, run.branches.open) = (state.branches.clone(), state.open);
-    run.demo.no_ending_after = state.no_ending_after;
+    run.demo.restore_ending(state.no_ending_after);
     run.guide.ending_revision = None;
     load_state(run, cx, &state);
 }
@@ -208,8 +208,8 @@ pub(crate) fn load_state(run: &mut Run, cx: &mut Context, state: &UndoStep) {
     run.timeline.playback_mut().pause(Pause::Waiting);
     cx.screen.notice = None;
 
-    run.output = state.console.clone();
-    run.stage.queue = state.queue.clone();
+    run.commands.restore_output(state.console.clone());
+    run.commands.restore_queue(state.queue.clone());
     if let Err(refused) =
         run.timeline.load((*state.run).clone(), state.origin.clone(), state.now, state.latest)
     {

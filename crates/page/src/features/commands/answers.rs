@@ -33,6 +33,7 @@ use crate::store::{Command, Kind, Response, shown};
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
 use crate::story::{Scene, idle_client};
+use crate::timeline::Timeline;
 use crate::timeline::playback::REAL_TIME;
 use crate::words::language::{Phrase, Slot, phrase};
 use crate::{why, words};
@@ -49,7 +50,7 @@ const ANY_WRITE: &str = "INCR writes";
 pub fn latest(page: &RunPage) -> Vec<Answer> {
     let recording = page.run.timeline.player().recording();
     let mut answers = Vec::new();
-    for waiting in page.run.stage.queue.entered(&page.run.timeline).rev().take(MAX_ANSWERS) {
+    for waiting in page.run.commands.queue.entered(&page.run.timeline).rev().take(MAX_ANSWERS) {
         let rank = Rank::of_queued(recording, waiting.entered_at, waiting.line.turn);
         answers.push((rank, of_waiting(page.run, waiting)));
     }
@@ -72,7 +73,13 @@ pub fn under_field(page: &RunPage) -> Vec<(Answer, bool)> {
     }
     let mut answers = latest(page).into_iter().map(|answer| (answer, false));
     let Some(newest) = answers.next() else { return Vec::new() };
-    let news = page.run.transcript.news.last().and_then(|line| page.run.transcript.find_answer(*line));
+    let news = page
+        .run
+        .commands
+        .transcript
+        .news
+        .last()
+        .and_then(|line| page.run.commands.transcript.find_answer(*line));
     let older = news.map(|answer| (answer.clone(), true)).or(answers.next());
     let older = older.filter(|_| !newest.0.is_explained);
     [newest].into_iter().chain(older).collect()
@@ -85,7 +92,7 @@ fn list_for_class(page: &RunPage) -> Vec<Answer> {
     let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
     let waiting = page
         .run
-        .stage
+        .commands
         .queue
         .entered(&page.run.timeline)
         .rev()
@@ -97,8 +104,9 @@ fn list_for_class(page: &RunPage) -> Vec<Answer> {
     let mut answers = Vec::new();
     let mut requests = 0;
     for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
-        let is_notable =
-            nth == 0 && page.run.stage.mistake.is_none() && (answer.has_failed || !answer.detail.is_empty());
+        let is_notable = nth == 0
+            && page.run.commands.mistake.is_none()
+            && (answer.has_failed || !answer.detail.is_empty());
         if is_request || is_notable {
             answers.push(answer);
         }
@@ -125,7 +133,7 @@ pub(crate) fn of_waiting(run: &Run, waiting: &Waiting) -> Answer {
     let Answer { command, is_typed, .. } = spell_waiting(waiting);
     let cluster = &run.timeline.frame().cluster;
     let scene = Scene::of(cluster);
-    let detail = waiting::describe(&run.stage, cluster, statement);
+    let detail = waiting::describe(&run.commands, cluster, statement);
     Answer {
         command,
         is_typed,
@@ -191,13 +199,14 @@ fn is_sent_again(run: &Run, command: &Listed) -> bool {
     else {
         return false;
     };
-    let call = find_call(run, line.positions.start, find_event(run.timeline.player(), line.first()));
+    let call =
+        find_call(&run.timeline, line.positions.start, find_event(run.timeline.player(), line.first()));
     let ended_at = call.and_then(|call| Some(call.end.as_ref()?.at));
     let count = run.timeline.player().executed_statement_count().saturating_sub(line.positions.end);
     let later = run.timeline.player().recording().acts.from(line.positions.end).take(count);
     let later = later.filter(|act| Some(act.at) >= ended_at).map(|act| &act.statement);
     later
-        .chain(run.stage.queue.commands().map(|waiting| &waiting.statement))
+        .chain(run.commands.queue.commands().map(|waiting| &waiting.statement))
         .any(|it| matches!(it, Statement::Ask { operation: other, .. } if other.command == operation.command))
 }
 
@@ -250,7 +259,7 @@ fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answe
     let statement = command.statement()?;
     let event = find_event(run.timeline.player(), line.first());
     if let Statement::Ask { client, .. } = statement {
-        let call = find_call(run, line.positions.start, event);
+        let call = find_call(&run.timeline, line.positions.start, event);
         return Some(
             call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, *client, call)),
         );
@@ -260,7 +269,7 @@ fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answe
         .or_else(|| newest.filter(|it| **it == Statement::Heal(None)).and_then(|_| lasting_loss(cluster)))
         .or_else(|| lasting_disk_speeds(cluster, newest?))
         .or_else(|| etcd_differences(newest?))
-        .or_else(|| scheduled_fault(run, newest?))
+        .or_else(|| scheduled_fault(&run.timeline, newest?))
 }
 
 /// Returns the answer to `like etcd`; `None` for any other statement.
@@ -273,12 +282,12 @@ fn etcd_differences(statement: &Statement) -> Option<Answer> {
 }
 
 /// Returns the answer to a statement that starts a fault that comes and goes, which takes minutes in slow motion.
-fn scheduled_fault(run: &Run, statement: &Statement) -> Option<Answer> {
+fn scheduled_fault(timeline: &Timeline, statement: &Statement) -> Option<Answer> {
     let speed_up =
         || (phrase!("result.real_time").to_string(), Action::Time(action::TimeAction::Speed(REAL_TIME)));
     statement.starts_schedule().then(|| Answer {
         detail: words::act(statement).text,
-        offer: (run.timeline.playback().slowdown() > 1).then(speed_up),
+        offer: (timeline.playback().slowdown() > 1).then(speed_up),
         can_change: true,
         ..result(phrase!("result.done"))
     })
@@ -286,7 +295,7 @@ fn scheduled_fault(run: &Run, statement: &Statement) -> Option<Answer> {
 
 /// Returns why the cluster refuses the statement at this position of an edited run; `None` if it doesn't.
 fn find_refusal(run: &Run, position: usize) -> Option<String> {
-    if let Some(Mark::Impossible(why)) = run.demo.marks.get(&position) {
+    if let Some(Mark::Impossible(why)) = run.demo.marks().get(&position) {
         return Some(why.clone());
     }
     let (at, statement, why) = run.timeline.player().timeline().refused.as_ref()?;
@@ -363,12 +372,12 @@ fn refusal(verdict: Phrase, why: &str) -> Answer {
 
 /// Finds the call of the request at this position of the recording, which has this event. Returns `None` while its client
 /// is busy with an earlier request.
-fn find_call(run: &Run, position: usize, event: Option<EventId>) -> Option<&Call> {
-    let acts = &run.timeline.player().recording().acts;
+fn find_call(timeline: &Timeline, position: usize, event: Option<EventId>) -> Option<&Call> {
+    let acts = &timeline.player().recording().acts;
     let Timed { at, statement: Statement::Ask { client: id, operation }, .. } = &acts[position] else {
         return None;
     };
-    let client = run.timeline.frame().cluster.clients.get(id)?;
+    let client = timeline.frame().cluster.clients.get(id)?;
     let is_since = |call: &&Call| call.invoked_at >= *at && Some(call.invoked_in) >= event;
     let is_same = |call: &&Call| call.operation.command == operation.command;
     let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
@@ -379,7 +388,7 @@ fn find_call(run: &Run, position: usize, event: Option<EventId>) -> Option<&Call
     // The request had to wait at its client, which numbers its requests in order.
     let later = acts
         .from(position + 1)
-        .take(run.timeline.player().executed_statement_count().saturating_sub(position + 1));
+        .take(timeline.player().executed_statement_count().saturating_sub(position + 1));
     let later = later.filter(|act| matches!(&act.statement, Statement::Ask { client, .. } if client == id));
     let counted = client.call(order::last_sequence(client).checked_sub(later.count() as u64)?)?;
     // An automatic load uses sequence numbers too.

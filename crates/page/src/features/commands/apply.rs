@@ -6,6 +6,7 @@ use crate::features::branches::state::{StepScope, UndoStep};
 use crate::features::commands::console::line::Position;
 use crate::features::commands::console::output::LeftCommand;
 use crate::features::commands::console::spelling;
+use crate::features::commands::state::Commands;
 use crate::features::story::notes::{are_told, find_story_to_keep, is_item_without_captions};
 use crate::model::activity::Role;
 use crate::model::context::Context;
@@ -16,6 +17,7 @@ use crate::recording::Turn;
 use crate::sim::event::EventId;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::Statement;
+use crate::timeline::Timeline;
 use crate::timeline::last_statement::last_event_id;
 
 /// What a statement changed in the run.
@@ -66,22 +68,22 @@ pub(crate) fn simulate(
         return Err(why.to_string());
     }
     let fork = departure.map(|departure| departure.fork(run, role, cx, statement));
-    record_line(run, line);
+    record_line(&mut run.commands, &mut run.timeline, line);
     branches::record_playhead(run);
     Ok(RunChange { before, fork })
 }
 
 /// Gives the statement that has just run its line.
-fn record_line(run: &mut Run, mut line: CommandLine) {
-    let position = run.timeline.player().executed_statement_count() - 1;
-    let recorded = &run.timeline.player().recording().acts;
+fn record_line(commands: &mut Commands, timeline: &mut Timeline, mut line: CommandLine) {
+    let position = timeline.player().executed_statement_count() - 1;
+    let recorded = &timeline.player().recording().acts;
     line.text.take_if(|text| *text == spelling::print(&recorded[position].statement));
     // A caption may stand before other statements, which stay.
     if position + 1 == recorded.len() {
-        run.output_mut().enter_at(position);
+        commands.output_mut().enter_at(position);
     }
-    run.timeline.set_line(position, line);
-    run.transcript.first_new_statement.get_or_insert(position);
+    timeline.set_line(position, line);
+    commands.transcript.first_new_statement.get_or_insert(position);
 }
 
 /// Lets a statement wait at the playhead. Where running it would begin a branch, so does this, because waiting commands only
@@ -106,8 +108,8 @@ pub(crate) fn enqueue(
     let after = simultaneous
         .filter(|position| !matches!(recording.acts[*position].statement, Statement::Note(_)))
         .count();
-    let turn = Some(Turn { after: after as u32, number: run.stage.queue.next_id() as u32 });
-    run.stage.queue.push(statement.clone(), CommandLine { turn, ..line }, run.timeline.now());
+    let turn = Some(Turn { after: after as u32, number: run.commands.queue.next_id() as u32 });
+    run.commands.queue.push(statement.clone(), CommandLine { turn, ..line }, run.timeline.now());
     branches::record_playhead(run);
     fork
 }
@@ -123,7 +125,7 @@ pub(crate) fn begins_branch(page: &RunPage) -> bool {
         && (page.run.script.is_none()
             && (page.run.timeline.player().checked().cluster.is_replay() || leaves_story())
             || page.run.timeline.now() < page.run.timeline.latest()
-            || has_simultaneous_statement_ahead(page.run))
+            || has_simultaneous_statement_ahead(&page.run.timeline))
 }
 
 /// The branch that a statement is about to leave.
@@ -144,7 +146,7 @@ impl Departure {
             state: UndoStep::of(page.run, page.is_staged()),
             playhead: page.run.listing().playhead,
             later_lines: (!are_told(page) && !is_item_without_captions(page))
-                .then(|| page.run.listing().copy_later_lines(&page.run.stage.queue)),
+                .then(|| page.run.listing().copy_later_lines(&page.run.commands.queue)),
             was_real: page.run.timeline.player().checked().cluster.is_replay(),
             story: find_story_to_keep(page),
         })
@@ -166,14 +168,14 @@ impl Departure {
 }
 
 /// Returns whether the next event is a statement with the same timestamp as the playhead.
-fn has_simultaneous_statement_ahead(run: &Run) -> bool {
-    let next = run.timeline.player().kept_events().get(run.timeline.player().events().len());
-    next.is_some_and(|next| next.at == run.timeline.now() && next.user_statement().is_some())
+fn has_simultaneous_statement_ahead(timeline: &Timeline) -> bool {
+    let next = timeline.player().kept_events().get(timeline.player().events().len());
+    next.is_some_and(|next| next.at == timeline.now() && next.user_statement().is_some())
 }
 
 /// Shows in the caption why a statement was refused, and returns that reason.
-pub fn refuse(run: &mut Run, why: String) -> String {
-    run.timeline.refuse(&why);
-    run.last_statement.refused = Some(why.clone());
+pub fn refuse(commands: &mut Commands, timeline: &mut Timeline, why: String) -> String {
+    timeline.refuse(&why);
+    commands.last_statement.refused = Some(why.clone());
     why
 }

@@ -3,17 +3,19 @@
 use std::rc::Rc;
 
 use crate::features::commands::console::command::{self, Entrance, Failure};
+use crate::features::commands::console::edit::Edit;
+use crate::features::commands::console::editing;
 use crate::features::commands::console::line::LineContent;
 use crate::features::commands::console::pasting;
 use crate::features::commands::skip;
-use crate::features::commands::state::{Mistake, Stage};
+use crate::features::commands::state::{Commands, Mistake};
 use crate::features::commands::{self, EnteredLine, Manner};
 use crate::features::guide;
 use crate::features::screen;
 use crate::features::stage::actions;
 use crate::features::stage::next_server;
-use crate::model::action::{Action, Command, UserAction};
-use crate::model::activity::Role;
+use crate::model::action::{Action, Command, QueueAction, UserAction};
+use crate::model::activity::{Activity, Role};
 use crate::model::context::{Context, Request};
 use crate::model::layout::{Section, Tool};
 use crate::model::msg::Effect;
@@ -29,7 +31,7 @@ use crate::timeline::job::SkipTarget;
 use crate::timeline::playback::REAL_TIME;
 
 /// The beginning of the command that stores the visitor's name.
-pub(crate) const NAME_COMMAND: &str = "SET name ";
+const NAME_COMMAND: &str = "SET name ";
 
 pub(crate) fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, command: Command) {
     match command {
@@ -62,6 +64,23 @@ pub(crate) fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, comm
     }
 }
 
+pub(crate) fn update_queue(run: &mut Run, role: &mut Role, cx: &mut Context, action: QueueAction) {
+    match action {
+        QueueAction::Cancel(id) => commands::cancel(run, role, cx, id),
+        QueueAction::SendNow(id) => {
+            commands::send_now(run, role, cx, id);
+            screen::watch_command(run, role, cx);
+        }
+        QueueAction::Target(leader) => run.commands.target = Some(leader),
+    }
+}
+
+/// Begins the command that stores the visitor's name, which then needs no quotes.
+pub(crate) fn ask_name(activity: &mut Activity, cx: &mut Context) {
+    editing::edit(activity, cx, Edit::Draft(NAME_COMMAND.into()));
+    activity.run_mut().into_iter().for_each(|run| run.commands.asks_name = true);
+}
+
 /// Goes on with the lines that have waited for a seek, once that has ended.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn resume_postponed(run: &mut Run, role: &mut Role, cx: &mut Context) {
@@ -70,17 +89,17 @@ pub(crate) fn resume_postponed(run: &mut Run, role: &mut Role, cx: &mut Context)
 }
 
 /// Closes the help and clears the command field's mistake, if `action` dismisses them.
-pub(crate) fn before_action(stage: &mut Stage, action: &Action) {
+pub(crate) fn before_action(commands: &mut Commands, action: &Action) {
     use Command::{Button, InConsole, Offered, Submit, Typed};
     if matches!(action, Action::Command(InConsole(_) | Typed(_) | Submit | Offered(_))) {
-        stage.submissions += 1;
+        commands.submissions += 1;
     }
     if matches!(action, Action::Command(InConsole(_)) | Action::Escape) {
-        stage.mistake = None;
-        stage.help = None;
+        commands.mistake = None;
+        commands.help = None;
     }
     if matches!(action, Action::Edit(_) | Action::Command(Button(_))) {
-        stage.mistake = None;
+        commands.mistake = None;
     }
 }
 
@@ -130,8 +149,8 @@ fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements
 
 /// Runs the action of one of the three buttons, and resumes playback.
 fn press_button(run: &mut Run, role: &mut Role, cx: &mut Context, action: Button) {
-    run.guide.pressed_at = Some(run.timeline.now());
-    run.stage.target.take_if(|_| action == Button::Split);
+    run.guide.record_press(&run.timeline);
+    run.commands.target.take_if(|_| action == Button::Split);
     // The leader may change while a write waits. In a split, the button has chosen a side.
     let keeps_server =
         !cx.page(run, role).policy().takes_turns() || Scene::of(&run.timeline.frame().cluster).is_split();
@@ -152,7 +171,7 @@ fn press_button(run: &mut Run, role: &mut Role, cx: &mut Context, action: Button
 fn run_offer(run: &mut Run, role: &mut Role, cx: &mut Context, lines: &str) {
     let is_correction =
         |mistake: &mut Mistake| [&mistake.offer, &mistake.alternative].contains(&&Some(lines.into()));
-    if run.stage.mistake.take_if(is_correction).is_some() {
+    if run.commands.mistake.take_if(is_correction).is_some() {
         Rc::make_mut(&mut cx.screen.field).take_input();
     }
     screen::close_menu(cx.screen, &mut run.selection);
@@ -166,10 +185,10 @@ fn run_offer(run: &mut Run, role: &mut Role, cx: &mut Context, lines: &str) {
 }
 
 fn run_pressed_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str) {
-    run.stage.help = None;
+    run.commands.help = None;
     let entrance = choose_entrance(&cx.page(run, role), Author::Pressed);
     if let Err(Failure::Mistake(mistake)) = command::run_line(run, role, cx, line, line, entrance) {
-        run.stage.mistake = Some(*mistake);
+        run.commands.mistake = Some(*mistake);
     }
 }
 
@@ -197,13 +216,13 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
         cx.request(Request::Remember(text.clone()));
     }
     run_typed(run, role, cx, &text);
-    let is_name = std::mem::take(&mut run.stage.asks_name) && text.starts_with(NAME_COMMAND);
-    let mistake = run.stage.mistake.clone().filter(|_| is_name);
+    let is_name = std::mem::take(&mut run.commands.asks_name) && text.starts_with(NAME_COMMAND);
+    let mistake = run.commands.mistake.clone().filter(|_| is_name);
     if let Some(quoted) = mistake.and_then(|it| it.alternative.or(it.offer)) {
         run_typed(run, role, cx, &quoted);
     }
     cx.effects.push(Effect::FillLine);
-    let is_refused_line = run.stage.mistake.is_some() && !cx.screen.field.input.contains('\n');
+    let is_refused_line = run.commands.mistake.is_some() && !cx.screen.field.input.contains('\n');
     cx.effects.extend(is_refused_line.then_some(Effect::SelectLine));
     // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
     // command does.

@@ -5,7 +5,7 @@
 //! a write can pass each other until the earlier one has taken effect.
 
 use crate::facts;
-use crate::features::commands::state::Stage;
+use crate::features::commands::state::Commands;
 use crate::raft::{Index, Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
@@ -20,7 +20,7 @@ pub(crate) fn own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
 
 /// Records whether a request that is about to run names its client, which the cluster doesn't know.
 pub(super) fn record_request(
-    stage: &mut Stage,
+    commands: &mut Commands,
     cluster: &Cluster,
     statement: &Statement,
     names_client: bool,
@@ -28,8 +28,8 @@ pub(super) fn record_request(
     let Statement::Ask { client, .. } = statement else { return };
     let key = (*client, cluster.clients.get(client).map_or(0, last_sequence) + 1);
     // An undone request may have had the same number.
-    stage.named_requests.remove(&key);
-    stage.named_requests.extend(names_client.then_some((key, cluster.now)));
+    commands.named_requests.remove(&key);
+    commands.named_requests.extend(names_client.then_some((key, cluster.now)));
 }
 
 /// Returns the sequence number of the last request that a client was given.
@@ -40,7 +40,7 @@ pub(crate) fn last_sequence(client: &Client) -> u64 {
 /// Returns the command of an earlier request that `later` could overtake if it were sent to `server` now. `later` is `None`
 /// for a handover, which would take the answers from all requests whose clients still wait.
 pub(super) fn find_overtaken<'a>(
-    stage: &Stage,
+    commands: &Commands,
     cluster: &'a Cluster,
     server: ServerId,
     later: Option<&Command>,
@@ -58,7 +58,7 @@ pub(super) fn find_overtaken<'a>(
         if is_served_read || is_repeated(call) && call.operation.at.is_none_or(|at| at == server) {
             undecided.push((client.id, call.sequence));
         }
-        if cluster.now < limit_of(stage, cluster, (client.id, last_sequence(client)), call) {
+        if cluster.now < limit_of(commands, cluster, (client.id, last_sequence(client)), call) {
             let mut unsent = client.waiting.iter().filter(|it| it.at.is_none_or(|at| at == server));
             if let Some(operation) = unsent.find(|it| conflicts(&it.command)) {
                 return Some(&operation.command);
@@ -70,8 +70,8 @@ pub(super) fn find_overtaken<'a>(
         let command = &call.operation.command;
         // A write can take effect after its client has stopped waiting.
         let is_open = call.end.is_none() || later.is_some() && call.is_unknown() && call.fate.is_none();
-        let has_limit = is_repeated(call) || stage.named_requests.contains_key(&key);
-        let is_overdue = has_limit && cluster.now >= limit_of(stage, cluster, key, call);
+        let has_limit = is_repeated(call) || commands.named_requests.contains_key(&key);
+        let is_overdue = has_limit && cluster.now >= limit_of(commands, cluster, key, call);
         (is_open && !is_overdue && conflicts(command)).then_some(command)
     })
 }
@@ -90,14 +90,14 @@ pub(crate) fn measure_patience(cluster: &Cluster, call: &Call) -> Micros {
 }
 
 /// Returns when the page stops waiting for a request. If the time of entering it wasn't recorded, it counts from `call`.
-fn limit_of(stage: &Stage, cluster: &Cluster, key: (ClientId, u64), call: &Call) -> Time {
-    stage.named_requests.get(&key).copied().unwrap_or(call.invoked_at) + measure_patience(cluster, call)
+fn limit_of(commands: &Commands, cluster: &Cluster, key: (ClientId, u64), call: &Call) -> Time {
+    commands.named_requests.get(&key).copied().unwrap_or(call.invoked_at) + measure_patience(cluster, call)
 }
 
 /// Returns the next time at which an open request may stop holding others up; `None` if there is none.
-pub(super) fn find_next_limit(stage: &Stage, cluster: &Cluster) -> Option<Time> {
+pub(super) fn find_next_limit(commands: &Commands, cluster: &Cluster) -> Option<Time> {
     let limit = |client: &Client| {
-        Some(limit_of(stage, cluster, (client.id, last_sequence(client)), client.open.as_ref()?))
+        Some(limit_of(commands, cluster, (client.id, last_sequence(client)), client.open.as_ref()?))
     };
     own_clients(cluster).filter_map(limit).filter(|limit| *limit > cluster.now).min()
 }

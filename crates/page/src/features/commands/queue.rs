@@ -12,7 +12,7 @@ use crate::facts::{self, ChangeRequest, prospects};
 use crate::features::commands::named_clients::NamedClients;
 use crate::features::commands::order::own_clients;
 use crate::features::commands::queue::state::{Waiting, WaitingId};
-use crate::features::commands::state::Stage;
+use crate::features::commands::state::Commands;
 use crate::features::commands::waiting;
 use crate::model::notice::Notice;
 use crate::raft::server::Server;
@@ -37,30 +37,30 @@ pub(super) enum Due {
 }
 
 /// Returns what is due next; `None` if nothing is. A server to switch off is returned only once.
-pub(super) fn find_due(stage: &mut Stage, cluster: &Cluster) -> Option<Due> {
-    if let Some(end) = stage.queue.reopened_at.take() {
-        continue_removals(stage, cluster, end);
+pub(super) fn find_due(commands: &mut Commands, cluster: &Cluster) -> Option<Due> {
+    if let Some(end) = commands.queue.reopened_at.take() {
+        continue_removals(commands, cluster, end);
     }
-    if let Some(server) = take_removed(&mut stage.queue.leaving, cluster)
-        && !stage.queue.statements().any(|waiting| brings_back(waiting, server))
+    if let Some(server) = take_removed(&mut commands.queue.leaving, cluster)
+        && !commands.queue.statements().any(|waiting| brings_back(waiting, server))
     {
         return Some(Due::SwitchOff(server));
     }
-    find_due_command(stage, cluster).map(Due::Command)
+    find_due_command(commands, cluster).map(Due::Command)
 }
 
 /// Returns the first waiting command that is due.
-fn find_due_command(stage: &Stage, cluster: &Cluster) -> Option<WaitingId> {
-    stage.queue.commands().next()?;
-    let leader = waiting::accepting_leader(stage, cluster);
+fn find_due_command(commands: &Commands, cluster: &Cluster) -> Option<WaitingId> {
+    commands.queue.commands().next()?;
+    let leader = waiting::accepting_leader(commands, cluster);
     let mut blocked: Vec<Lane> = Vec::new();
     let mut flights = cluster.network.in_flight.values();
     let is_moving = flights.any(|flight| !flight.held && matches!(flight.packet.body, Body::Request(_)));
     let searched = if is_moving { MAX_SEARCHED_COMMANDS } else { usize::MAX };
-    for Waiting { id, statement, .. } in stage.queue.commands().take(searched) {
+    for Waiting { id, statement, .. } in commands.queue.commands().take(searched) {
         let lane = Lane::of(statement, leader);
         if !blocked.iter().any(|earlier| earlier.holds_up(lane)) {
-            if waiting::find_reason(stage, cluster, statement, leader).is_none() {
+            if waiting::find_reason(commands, cluster, statement, leader).is_none() {
                 return Some(*id);
             }
             blocked.push(lane);
@@ -108,27 +108,32 @@ fn brings_back(statement: &Statement, removed: ServerId) -> bool {
 
 /// Takes care of the removals that were under way at `end`, when a reopened run was saved or shared.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn continue_removals(stage: &mut Stage, cluster: &Cluster, end: Time) {
+fn continue_removals(commands: &mut Commands, cluster: &Cluster, end: Time) {
     let was_under_way = |request: &ChangeRequest| {
         request.asked_at <= end && (request.state.is_open() || request.updated_at > end)
     };
     let is_leaving = |id: &&ServerId| {
         !cluster.is_replay() && facts::latest_removal(cluster, **id).is_some_and(was_under_way)
     };
-    stage.queue.leaving.extend(cluster.machines.keys().filter(is_leaving));
+    commands.queue.leaving.extend(cluster.machines.keys().filter(is_leaving));
 }
 
 /// Returns whether a new statement can be run now, instead of joining the queue. `has_company` is false if it needn't
 /// wait for the commands that are in the queue.
-pub(super) fn is_due(stage: &Stage, cluster: &Cluster, statement: &Statement, has_company: bool) -> bool {
+pub(super) fn is_due(
+    commands: &Commands,
+    cluster: &Cluster,
+    statement: &Statement,
+    has_company: bool,
+) -> bool {
     if !is_request(statement) && !is_change(statement) {
         return true;
     }
-    let leader = waiting::accepting_leader(stage, cluster);
+    let leader = waiting::accepting_leader(commands, cluster);
     let lane = Lane::of(statement, leader);
     let is_behind_others =
-        has_company && stage.queue.statements().any(|earlier| Lane::of(earlier, leader).holds_up(lane));
-    !is_behind_others && waiting::find_reason(stage, cluster, statement, leader).is_none()
+        has_company && commands.queue.statements().any(|earlier| Lane::of(earlier, leader).holds_up(lane));
+    !is_behind_others && waiting::find_reason(commands, cluster, statement, leader).is_none()
         || waiting::restores_majority(cluster, statement)
 }
 
@@ -154,8 +159,8 @@ fn is_starting_watch(client: &Client) -> bool {
 }
 
 /// Returns whether one of the user's requests still waits in the queue, or for its answer.
-pub(crate) fn has_open_request(stage: &Stage, cluster: &Cluster) -> bool {
-    stage.queue.statements().any(is_request) || own_clients(cluster).any(|client| client.open.is_some())
+pub(crate) fn has_open_request(commands: &Commands, cluster: &Cluster) -> bool {
+    commands.queue.statements().any(is_request) || own_clients(cluster).any(|client| client.open.is_some())
 }
 
 /// Returns whether a statement asks the leader, whichever it is, to change the members or to hand over.
@@ -181,9 +186,9 @@ pub(crate) fn settled_leader(cluster: &Cluster) -> Option<&Server> {
 
 /// Returns the server that a command is sent to; `None` while it has to wait for an election. If none can be won, a
 /// leader that can't save still takes it.
-pub fn target(stage: &Stage, cluster: &Cluster) -> Option<ServerId> {
+pub fn target(commands: &Commands, cluster: &Cluster) -> Option<ServerId> {
     let scene = Scene::of(cluster);
-    let chosen = stage.target.filter(|id| scene.old_leader == Some(*id));
+    let chosen = commands.target.filter(|id| scene.old_leader == Some(*id));
     let is_electing = scene
         .majority_side
         .as_ref()
@@ -192,25 +197,25 @@ pub fn target(stage: &Stage, cluster: &Cluster) -> Option<ServerId> {
 }
 
 /// Returns the leader that commands could go to instead; `None` unless there are two.
-pub fn other_target(stage: &Stage, cluster: &Cluster) -> Option<ServerId> {
+pub fn other_target(commands: &Commands, cluster: &Cluster) -> Option<ServerId> {
     let scene = Scene::of(cluster);
     let leaders = [scene.working_leader()?, scene.old_leader?];
-    leaders.into_iter().find(|id| Some(*id) != target(stage, cluster) && !cluster.is_replay())
+    leaders.into_iter().find(|id| Some(*id) != target(commands, cluster) && !cluster.is_replay())
 }
 
 /// Says that the waiting commands aren't in the recording yet; `None` if no command waits.
-fn describe_unrecorded(stage: &Stage) -> Option<String> {
-    (!stage.queue.is_empty()).then(|| phrase!("result.unrecorded", n = stage.queue.len()).to_string())
+fn describe_unrecorded(commands: &Commands) -> Option<String> {
+    (!commands.queue.is_empty()).then(|| phrase!("result.unrecorded", n = commands.queue.len()).to_string())
 }
 
 /// Returns [`describe_unrecorded`] as a notice.
-pub(crate) fn warn_of_unrecorded(stage: &Stage) -> Option<Notice> {
-    describe_unrecorded(stage).map(|text| Notice { text, offer: None })
+pub(crate) fn warn_of_unrecorded(commands: &Commands) -> Option<Notice> {
+    describe_unrecorded(commands).map(|text| Notice { text, offer: None })
 }
 
 /// Removes the notice if it is from [`warn_of_unrecorded`]. Programs build [`Notice`], so it can't get a field for its kind.
-pub(crate) fn withdraw_warning(stage: &Stage, notice: &mut Option<Notice>) {
-    let warning = describe_unrecorded(stage);
+pub(crate) fn withdraw_warning(commands: &Commands, notice: &mut Option<Notice>) {
+    let warning = describe_unrecorded(commands);
     notice.take_if(|notice| Some(&notice.text) == warning.as_ref());
 }
 
@@ -221,11 +226,11 @@ mod tests {
 
     #[test]
     fn only_the_warning_about_waiting_commands_is_withdrawn() {
-        let mut stage = Stage::default();
-        stage.queue.push(Statement::Heal(None), CommandLine::default(), Time(0));
+        let mut commands = Commands::default();
+        commands.queue.push(Statement::Heal(None), CommandLine::default(), Time(0));
         let other = Some(Notice { text: "Saved.".into(), offer: None });
-        let mut notices = [warn_of_unrecorded(&stage), other.clone()];
-        notices.iter_mut().for_each(|notice| withdraw_warning(&stage, notice));
+        let mut notices = [warn_of_unrecorded(&commands), other.clone()];
+        notices.iter_mut().for_each(|notice| withdraw_warning(&commands, notice));
         assert_eq!(notices, [None, other]);
     }
 }

@@ -6,6 +6,7 @@ use crate::facts::{self, Reply, Trace, WriteState};
 use crate::features::commands;
 use crate::features::commands::answers;
 use crate::features::commands::order::{measure_patience, own_clients};
+use crate::features::commands::state::Commands;
 use crate::features::stage::is_free_play;
 use crate::features::story::notes;
 use crate::model::action::{Action, ToolAction};
@@ -18,6 +19,7 @@ use crate::raft::{Micros, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::timeline;
+use crate::timeline::Timeline;
 use crate::timeline::job::{Job, Skip, SkipTarget};
 use crate::words::language::phrase;
 use crate::words::{join_sentences, span};
@@ -30,8 +32,8 @@ const MAX_SEARCHED_CALLS: usize = 16;
 
 /// Returns whether there is an answer to skip to. Real servers and stories keep their own pace.
 pub fn is_offered(page: &RunPage) -> bool {
-    !page.run.guide.has_only_auto_write
-        && is_waiting(page.run)
+    !page.run.guide.has_only_auto_write()
+        && is_waiting(&page.run.commands, &page.run.timeline)
         && is_free_play(page)
         && !notes::are_told(page)
         && !page.run.timeline.frame().cluster.is_replay()
@@ -41,7 +43,7 @@ pub fn is_offered(page: &RunPage) -> bool {
 pub fn count_remaining(run: &Run) -> Option<usize> {
     run.timeline.skip().filter(|skip| skip.target == SkipTarget::Answers)?;
     let open = own_clients(&run.timeline.frame().cluster).filter(|client| client.open.is_some()).count();
-    Some((run.stage.queue.len() + open).max(1))
+    Some((run.commands.queue.len() + open).max(1))
 }
 
 /// Begins a skip. Playback stays paused or playing, as it was.
@@ -97,11 +99,11 @@ pub fn run_slice(run: &mut Run, role: &mut Role, cx: &mut Context) {
 fn advance(run: &mut Run, role: &mut Role, cx: &mut Context, skip: Skip) -> bool {
     let cluster = &run.timeline.player().checked().cluster;
     let end = match skip.target {
-        SkipTarget::Answers if !is_waiting(run) => return false,
+        SkipTarget::Answers if !is_waiting(&run.commands, &run.timeline) => return false,
         SkipTarget::Answers => skip.began_at.max(find_latest_answer(cluster)) + find_longest_wait(cluster),
         SkipTarget::Deadline(deadline) => deadline,
     };
-    let has_advanced = commands::advance_towards(run, end);
+    let has_advanced = commands::advance_towards(&run.commands, &mut run.timeline, end);
     if has_advanced {
         commands::release_during_jump(run, role, cx);
     } else if skip.target != SkipTarget::Answers {
@@ -117,9 +119,9 @@ fn find_longest_wait(cluster: &Cluster) -> Micros {
 }
 
 /// Returns whether a command of the visitor's can still take effect, or still lacks its answer.
-fn is_waiting(run: &Run) -> bool {
-    let cluster = &run.timeline.player().checked().cluster;
-    !run.stage.queue.is_empty()
+fn is_waiting(commands: &Commands, timeline: &Timeline) -> bool {
+    let cluster = &timeline.player().checked().cluster;
+    !commands.queue.is_empty()
         || own_clients(cluster).any(|client| client.open.is_some())
         || facts::recent_changes(cluster).any(|change| change.state.is_open())
         || own_clients(cluster).any(|client| find_undecided_write(cluster, client).is_some())
@@ -156,11 +158,11 @@ fn report_missing_answer(run: &mut Run, role: &Role, cx: &mut Context, start: Ti
         let call = client.latest().filter(is_unanswered).or_else(|| find_undecided_write(cluster, client))?;
         Some((client.id, call))
     });
-    let cause = match (unanswered, run.stage.queue.commands().next()) {
+    let cause = match (unanswered, run.commands.queue.commands().next()) {
         (Some((client, call)), _) => {
             answers::describe_obstacle(cluster, client, call).map(|it| it.to_string())
         }
-        (None, _) if !is_waiting(run) => return,
+        (None, _) if !is_waiting(&run.commands, &run.timeline) => return,
         (None, Some(waiting)) => Some(answers::of_waiting(run, waiting).detail),
         (None, None) => {
             answers::latest(&cx.page(run, role)).into_iter().find(|it| it.is_pending).map(|it| it.detail)

@@ -1,45 +1,186 @@
-//! The state of the stage's command field and of the commands that wait for their turn.
+//! The state of *Commands* and of the command field.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::features::branches::state::StepScope;
+use crate::features::commands::console::line::{LineContent, Position, Unrecorded};
+use crate::features::commands::console::output::{Output, Slot};
 use crate::features::commands::named_clients::NamedClients;
 use crate::features::commands::queue::state::Queue;
 use crate::features::commands::queue::state::{Waiting, WaitingId};
-use crate::features::log_editor::state::LogEditor;
+use crate::features::commands::transcript::state::Transcript;
+use crate::model::layout::Tool;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
 use crate::timeline::Timeline;
+use crate::timeline::last_statement::LastStatement;
 
-/// What the stage remembers besides the run.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Stage {
+/// What the page knows about commands besides the recording. The queue and the output belong to the open branch.
+#[derive(Clone, Default)]
+pub struct Commands {
     /// The queue of the open branch.
-    pub queue: Queue,
+    pub(super) queue: Queue,
+    /// What the console has printed in the open branch.
+    pub(super) output: Rc<Output>,
+    pub(super) transcript: Transcript,
+    /// The outcome of the latest statement, for `expect`.
+    pub(super) last_statement: LastStatement,
     /// When each request that names its client was entered, by client and sequence number.
-    pub named_requests: BTreeMap<(ClientId, u64), Time>,
+    pub(super) named_requests: BTreeMap<(ClientId, u64), Time>,
     /// The named clients as of the latest command. Bring them up to date before use.
-    pub named_clients: NamedClients,
+    pub(super) named_clients: NamedClients,
     /// Whether the field asks for a name, which then needs no quotes.
-    pub asks_name: bool,
+    pub(super) asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.
-    pub mistake: Option<Mistake>,
+    pub(super) mistake: Option<Mistake>,
     /// The typed and pasted texts that wait for the end of a far seek, oldest first.
-    pub postponed: Vec<Rc<PostponedLines>>,
+    pub(super) postponed: Vec<Rc<PostponedLines>>,
     /// How often the visitor has entered a line.
-    pub submissions: usize,
+    pub(super) submissions: usize,
     /// The open help, if there is one.
-    pub help: Option<Help>,
+    pub(super) help: Option<Help>,
     /// The leader that was chosen while there are two; `None` for the one that can save.
-    pub target: Option<ServerId>,
-    /// The state of the tool *Edit the logs*; `None` until it is opened.
-    pub log_editor: Option<Rc<LogEditor>>,
+    pub(super) target: Option<ServerId>,
 }
 
-impl Stage {
-    /// Returns whether the stage has nothing left to run.
+impl Commands {
+    pub fn queue(&self) -> &Queue {
+        &self.queue
+    }
+
+    pub fn output(&self) -> &Rc<Output> {
+        &self.output
+    }
+
+    pub(crate) fn output_mut(&mut self) -> &mut Output {
+        Rc::make_mut(&mut self.output)
+    }
+
+    pub fn transcript(&self) -> &Transcript {
+        &self.transcript
+    }
+
+    pub fn mistake(&self) -> Option<&Mistake> {
+        self.mistake.as_ref()
+    }
+
+    pub fn help(&self) -> Option<&Help> {
+        self.help.as_ref()
+    }
+
+    pub fn submissions(&self) -> usize {
+        self.submissions
+    }
+
+    pub(crate) fn target(&self) -> Option<ServerId> {
+        self.target
+    }
+
+    /// Returns why the latest line was refused; `None` if it wasn't.
+    pub(crate) fn refusal(&self) -> Option<&String> {
+        self.last_statement.refused.as_ref()
+    }
+
+    /// Returns the clients that the visitor has named up to the playhead.
+    pub(crate) fn find_named_clients(&self, timeline: &Timeline) -> NamedClients {
+        self.named_clients.updated(timeline.player())
+    }
+
+    #[cfg(test)]
+    pub(crate) fn cached_named_clients(&self) -> &NamedClients {
+        &self.named_clients
+    }
+
+    /// Takes over from the earlier run in the same place, with an empty transcript.
+    pub(crate) fn succeed(&mut self, earlier: Commands, timeline: &Timeline) {
+        self.output = earlier.output;
+        self.transcript = Transcript { source: None, ..earlier.transcript };
+        self.clear_transcript(timeline);
+    }
+
+    /// Shows the queue of another branch, undo step or saved run.
+    pub(crate) fn restore_queue(&mut self, queue: Queue) {
+        self.queue = queue;
+    }
+
+    pub(crate) fn restore_output(&mut self, output: Rc<Output>) {
+        self.output = output;
+    }
+
+    /// Empties the queue for a new branch, in which these servers are still to be switched off.
+    pub(crate) fn begin_branch(&mut self, leaving: Vec<ServerId>) {
+        self.queue = Queue::default();
+        self.queue.leaving = leaving;
+    }
+
+    /// Lets the servers stay on whose removal was under way when the run was stored.
+    pub(crate) fn keep_removed_servers_on(&mut self) {
+        self.queue.reopened_at = None;
+    }
+
+    /// Makes `expect` ask about what happens from the playhead on.
+    pub(crate) fn begin_line(&mut self, timeline: &Timeline) {
+        self.begin_line_after(self.last_statement.asker, timeline);
+    }
+
+    /// Like [`Commands::begin_line`], if `expect reply` means the latest request of `asker`.
+    pub(crate) fn begin_line_after(&mut self, asker: Option<ClientId>, timeline: &Timeline) {
+        self.last_statement = LastStatement { asker, ..LastStatement::since(timeline.player()) };
+    }
+
+    pub(crate) fn dismiss_mistake(&mut self) {
+        self.mistake = None;
+    }
+
+    /// Closes the help if the tool *Commands* is no longer open.
+    pub(crate) fn close_hidden_help(&mut self, open: Option<Tool>) {
+        self.help.take_if(|_| open != Some(Tool::Commands));
+    }
+
+    /// Returns what a screen reader has yet to hear, and forgets it.
+    pub(crate) fn take_unspoken(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.transcript.unspoken)
+    }
+
+    /// Adds a line to the transcript.
+    pub(crate) fn print(&mut self, timeline: &Timeline, line: LineContent) {
+        let position = self.locate_playhead(timeline);
+        self.output_mut().print(position, line);
+    }
+
+    fn locate_playhead(&self, timeline: &Timeline) -> Position {
+        Position { next_waiting: self.queue.next_id(), ..Position::of(timeline.player(), timeline.now()) }
+    }
+
+    /// Returns the place below all lines of the transcript.
+    pub(super) fn find_end_of_output(&self, timeline: &Timeline) -> Slot {
+        self.output.find_end(self.locate_playhead(timeline))
+    }
+
+    /// Adds a command to the transcript that has left no statement in the recording.
+    pub(crate) fn list_command(&mut self, timeline: &Timeline, command: Unrecorded) {
+        let slot = self.find_end_of_output(timeline);
+        self.output_mut().add_command(slot, command);
+    }
+
+    /// Empties the transcript. The statements so far stay in the recording.
+    pub(crate) fn clear_transcript(&mut self, timeline: &Timeline) {
+        self.output_mut().clear(timeline.player().recording().acts.len());
+    }
+
+    pub(crate) fn has_postponed_lines(&self) -> bool {
+        !self.postponed.is_empty()
+    }
+
+    /// Returns the postponed lines as a text for the field.
+    pub(crate) fn print_postponed(&self) -> String {
+        let lines = self.postponed.iter().flat_map(|it| &it.lines);
+        Vec::from_iter(lines.map(|line| line.text.as_str())).join("\n")
+    }
+
+    /// Returns whether nothing is left to run.
     pub(crate) fn is_idle(&self) -> bool {
         self.queue.is_empty() && self.queue.leaving.is_empty() && self.queue.reopened_at.is_none()
     }
@@ -98,14 +239,6 @@ pub struct PasteProgress {
     pub answers: usize,
     /// For each line that has queued commands, the last of them.
     pub last_ids: Vec<WaitingId>,
-}
-
-impl Stage {
-    /// Returns the postponed lines as a text for the field.
-    pub(crate) fn print_postponed(&self) -> String {
-        let lines = self.postponed.iter().flat_map(|it| &it.lines);
-        Vec::from_iter(lines.map(|line| line.text.as_str())).join("\n")
-    }
 }
 
 /// A line of a paste that has passed its checks.

@@ -34,7 +34,7 @@ pub(super) fn apply(
     let interrupted = lessons::consequence::find_end_of_effect(run);
     let resolved = cx.page(run, role).policy().resolve_statement(&statement).map_err(Refusal::into_reason);
     if let Err(why) = resolved.clone().and_then(|_| lessons::sync::before_action(run, role, cx, &statement)) {
-        return Err(refuse(run, why));
+        return Err(refuse(&mut run.commands, &mut run.timeline, why));
     }
     if resolved == Ok(Delivery::ToRealServers) {
         cx.request(Request::Order(statement));
@@ -76,7 +76,7 @@ fn simulate(
     let RunChange { before, fork } = match apply::simulate(run, role, cx, &statement, line) {
         Ok(change) => change,
         Err(why) => {
-            let why = refuse(run, why);
+            let why = refuse(&mut run.commands, &mut run.timeline, why);
             run.step_inside(cx.screen).show_refusal(&statement);
             if let Some(offer) = offer_to_break_rule(&cx.page(run, role), statement) {
                 cx.screen.notice = Some(offer);
@@ -95,16 +95,16 @@ fn simulate(
         announce_fork(run, cx, &statement, &fork);
     }
     if matches!(statement, Statement::Note(_)) {
-        cx.screen.notice = queue::warn_of_unrecorded(&run.stage);
+        cx.screen.notice = queue::warn_of_unrecorded(&run.commands);
     }
     if let Statement::Ask { client, .. } = statement {
-        run.last_statement.asker = Some(client);
+        run.commands.last_statement.asker = Some(client);
     }
     lessons::sync::after_action(run, role, cx, &statement, before);
     if let Some((story, left_at)) = captioned_what_if {
         demo::adopt_what_if(run, role, cx, story, left_at);
         // What the demo still lacks matters more than what it has gained.
-        cx.screen.notice = queue::warn_of_unrecorded(&run.stage).or(cx.screen.notice.take());
+        cx.screen.notice = queue::warn_of_unrecorded(&run.commands).or(cx.screen.notice.take());
     }
     Ok(())
 }
@@ -118,7 +118,7 @@ pub(super) fn enqueue(
     line: CommandLine,
 ) -> Result<Outcome, String> {
     if let Err(why) = cx.page(run, role).policy().resolve_statement(statement).map_err(Refusal::into_reason) {
-        return Err(refuse(run, why));
+        return Err(refuse(&mut run.commands, &mut run.timeline, why));
     }
     let was_told =
         notes::are_told(&cx.page(run, role)) || notes::is_item_without_captions(&cx.page(run, role));
@@ -159,7 +159,7 @@ fn record_statement(
     statement: &Statement,
     is_what_if: bool,
 ) {
-    run.guide.tried.record(statement);
+    run.guide.record_statement(statement, &run.timeline);
     if matches!(statement, Statement::Note(_)) {
         run.guide.extends_demo =
             run.timeline.player().executed_statement_count() == run.timeline.player().recording().acts.len();
@@ -173,12 +173,9 @@ fn record_statement(
         role.end_story();
     }
     run.timeline.segment_mut().take_if(|segment| segment.kind == SegmentKind::Story);
-    run.guide.shortens_waits &= matches!(statement, Statement::Note(_));
-    run.guide.has_only_auto_write = false;
     if statement.handles().is_none() && !matches!(statement, Statement::Note(_)) {
         run.timeline.set_shows_event(false);
     }
-    run.guide.statement_event = run.timeline.player().events().last().map(|event| event.id);
 }
 
 /// Says that a statement has opened a branch, and offers to undo it.

@@ -21,11 +21,11 @@ use crate::words::language::current::has_paper_words;
 
 /// Updates the transcript. `is_tick` says that only time has passed since the last message.
 pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
-    let output = &run.output;
+    let output = &run.commands.output;
     let acts = &run.timeline.player().recording().acts;
     let is_empty = output.entries().is_empty()
         && acts.from(output.first_listed()).rev().all(|act| act.line.author == Author::Page);
-    if !(is_empty && run.stage.queue.is_empty() && run.transcript.items.is_empty()) {
+    if !(is_empty && run.commands.queue.is_empty() && run.commands.transcript.items.is_empty()) {
         update(run, role, cx, is_tick);
     }
 }
@@ -40,17 +40,17 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
         next_entry: listing.output.next_id(),
         past_entries: listing.output.entries().iter().filter(|it| !it.is_after(listing.playhead)).count(),
         first_listed: listing.output.first_listed(),
-        waiting_commands: run.stage.queue.len(),
-        entered_commands: run.stage.queue.entered(&run.timeline).len(),
-        won_elections: items::count_elections(run),
+        waiting_commands: run.commands.queue.len(),
+        entered_commands: run.commands.queue.entered(&run.timeline).len(),
+        won_elections: items::count_elections(&run.timeline),
         latest_expiry: facts::recent_expiries(&run.timeline.frame().cluster)
             .next_back()
             .map(|expiry| expiry.event),
         has_paper_words: has_paper_words(),
         is_story: notes::are_told(&cx.page(run, role)),
     };
-    let source = run.transcript.source.replace((run.timeline.frame().clone(), outline));
-    let first_new_statement = run.transcript.first_new_statement.take();
+    let source = run.commands.transcript.source.replace((run.timeline.frame().clone(), outline));
+    let first_new_statement = run.commands.transcript.first_new_statement.take();
     let items = match source.as_ref().filter(|(_, earlier)| *earlier == outline) {
         Some((frame, _)) if Rc::ptr_eq(frame, run.timeline.frame()) => return,
         Some((frame, _)) if is_tick && frame.cluster.now <= run.timeline.frame().cluster.now => {
@@ -58,22 +58,29 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
         }
         Some(_) | None => items::list(&cx.page(run, role)).into_iter().map(Rc::new).collect(),
     };
-    let before = run.transcript.items.clone();
+    let before = run.commands.transcript.items.clone();
     let is_same = |(new, old): (&Rc<Item>, &Rc<Item>)| Rc::ptr_eq(new, old) || new == old;
     if items.len() != before.len() || !items.iter().zip(before.iter()).all(is_same) {
-        run.transcript.is_copied &= items.last().map(|it| it.key) == before.last().map(|it| it.key);
-        run.transcript.items = Rc::new(items);
+        run.commands.transcript.is_copied &= items.last().map(|it| it.key) == before.last().map(|it| it.key);
+        run.commands.transcript.items = Rc::new(items);
         let earlier = source.map_or(Outline { next_entry: 0, ..outline }, |(_, outline)| outline);
         // The same answers in other words are no news.
         if earlier.has_paper_words == outline.has_paper_words {
-            news::report_changes(run, cx, &before, first_new_statement, earlier.next_entry);
+            news::report_changes(
+                &mut run.commands,
+                &run.timeline,
+                cx,
+                &before,
+                first_new_statement,
+                earlier.next_entry,
+            );
         }
     }
 }
 
 /// Returns the same items, with the answers that can still change described again.
 fn refresh(page: &RunPage) -> Vec<Rc<Item>> {
-    let mut items = page.run.transcript.items.to_vec();
+    let mut items = page.run.commands.transcript.items.to_vec();
     let lines = LazyCell::new(|| Vec::from_iter(page.run.listing().list()));
     for item in items.iter_mut().rev() {
         if item.answer().is_some_and(|answer| answer.is_pending || answer.can_change)

@@ -3,7 +3,7 @@
 use crate::facts::{self, ChangeGoal, prospects};
 use crate::features::commands::order;
 use crate::features::commands::queue::{is_change, settled_leader, target};
-use crate::features::commands::state::Stage;
+use crate::features::commands::state::Commands;
 use crate::raft::membership::Change;
 use crate::raft::note::ChangeRefusal;
 use crate::raft::server::Server;
@@ -32,8 +32,8 @@ pub(super) enum Reason<'a> {
 }
 
 /// Returns the server that takes the requests which name none; `None` while they have to wait for a leader.
-pub(super) fn accepting_leader(stage: &Stage, cluster: &Cluster) -> Option<ServerId> {
-    target(stage, cluster).filter(|id| !is_giving_way(cluster, *id))
+pub(super) fn accepting_leader(commands: &Commands, cluster: &Cluster) -> Option<ServerId> {
+    target(commands, cluster).filter(|id| !is_giving_way(cluster, *id))
 }
 
 /// Returns the server that a request would go to, given the [`accepting_leader`].
@@ -44,21 +44,22 @@ pub(super) fn find_destination(operation: &Operation, leader: Option<ServerId>) 
 /// Returns what a request or a change waits for, apart from other waiting commands; `None` if the cluster is ready for
 /// it. `leader` is the [`accepting_leader`].
 pub(super) fn find_reason<'a>(
-    stage: &Stage,
+    commands: &Commands,
     cluster: &'a Cluster,
     statement: &Statement,
     leader: Option<ServerId>,
 ) -> Option<Reason<'a>> {
     if let Statement::Ask { operation, .. } = statement {
         let Some(server) = find_destination(operation, leader) else { return Some(Reason::Leader) };
-        return order::find_overtaken(stage, cluster, server, Some(&operation.command)).map(Reason::Request);
+        return order::find_overtaken(commands, cluster, server, Some(&operation.command))
+            .map(Reason::Request);
     }
     let Some(leader) = settled_leader(cluster) else {
         return (!can_save_change(cluster, statement)).then_some(Reason::Leader);
     };
     match statement {
         Statement::Transfer { .. } => {
-            order::find_overtaken(stage, cluster, leader.id, None).map(Reason::Request)
+            order::find_overtaken(commands, cluster, leader.id, None).map(Reason::Request)
         }
         Statement::Promote { server, .. } if is_catching_up(cluster, leader, *server) => {
             Some(Reason::Learner(*server))
@@ -69,8 +70,8 @@ pub(super) fn find_reason<'a>(
 
 /// Says why a command in the queue waits.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn describe(stage: &Stage, cluster: &Cluster, statement: &Statement) -> Phrase {
-    match find_reason(stage, cluster, statement, accepting_leader(stage, cluster)) {
+pub fn describe(commands: &Commands, cluster: &Cluster, statement: &Statement) -> Phrase {
+    match find_reason(commands, cluster, statement, accepting_leader(commands, cluster)) {
         None => phrase!("result.waits.turn"),
         Some(Reason::Request(earlier)) => {
             phrase!(

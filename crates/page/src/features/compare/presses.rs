@@ -6,7 +6,7 @@ use crate::base::selection::Selection;
 use crate::features::commands;
 use crate::features::commands::console::{command, mistakes};
 use crate::features::commands::named_clients::NamedClients;
-use crate::features::commands::state::{Mistake, Stage};
+use crate::features::commands::state::{Commands, Mistake};
 use crate::features::compare::state::{Compare, Pressed, RunComparison, WhatIfAction};
 use crate::features::compare::what_if::Order;
 use crate::features::lessons::requests::names_client;
@@ -86,7 +86,7 @@ fn read(player: &Player, policy: &Policy, lines: &str) -> Order {
             if !names_client(text, &statement) {
                 commands::address_request(
                     &mut statement,
-                    &Stage::default(),
+                    &Commands::default(),
                     &NamedClients::of(player),
                     cluster,
                 );

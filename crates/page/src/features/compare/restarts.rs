@@ -53,7 +53,7 @@ pub(super) fn make_runs(run: &Run, wanted: RollingRestart) -> Result<[ComparedRu
         let name =
             if hands_over { phrase!("compare.restart.handover") } else { phrase!("compare.restart.plain") };
         let latest = end.map_or(latest, |end| end.max(latest));
-        ComparedRun { name: name.to_string(), recording, latest, queue: run.stage.queue.clone() }
+        ComparedRun { name: name.to_string(), recording, latest, queue: run.commands.queue().clone() }
     }))
 }
 

@@ -7,6 +7,7 @@ use crate::features::branches;
 use crate::features::branches::state::BranchAction;
 use crate::features::commands::console::{command, mistakes};
 use crate::features::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
+use crate::features::demo::state::Demo;
 use crate::features::demo::state::{Backdrop, DemoAction, Draft, Mark, hash_last_line};
 use crate::features::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner};
 use crate::features::events::state::EventListAction;
@@ -22,6 +23,7 @@ use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::statement::Statement;
+use crate::timeline::Timeline;
 use crate::words::join_sentences;
 use crate::words::language::phrase;
 
@@ -83,14 +85,14 @@ pub fn list_rows(run: &Run) -> Vec<Row> {
             time: clock::seconds(act.at),
             is_current: position + 1 == played,
             mark: run.demo.marks.get(&position).map(describe_mark),
-            earlier_leader: find_earlier_leader(run, position),
+            earlier_leader: find_earlier_leader(&run.demo, position),
         });
     }
     rows
 }
 
-fn find_earlier_leader(run: &Run, position: usize) -> Option<ServerId> {
-    let Mark::Changed { before, now, .. } = run.demo.marks.get(&position)? else { return None };
+fn find_earlier_leader(demo: &Demo, position: usize) -> Option<ServerId> {
+    let Mark::Changed { before, now, .. } = demo.marks.get(&position)? else { return None };
     before.leader.filter(|_| before.leader != now.leader)
 }
 
@@ -181,10 +183,11 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
     let Some(draft) = run.demo.draft.take() else { return };
     let action = Draft { is_caption: false, ..draft.clone() };
     let may_be_action = draft.is_caption && !draft.replaces && !draft.is_kind_chosen;
-    if may_be_action && can_insert(run, &action, text) {
+    if may_be_action && can_insert(&run.timeline, &action, text) {
         run.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
     } else if may_be_action
-        && let Some(line) = correct_typo(run, text).filter(|line| can_insert(run, &action, line))
+        && let Some(line) =
+            correct_typo(&run.timeline, text).filter(|line| can_insert(&run.timeline, &action, line))
     {
         run.demo.draft =
             Some(Draft { mistake: phrase!("demo.is_mistyped", line = line).to_string(), ..action });
@@ -197,17 +200,17 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
 
 /// Returns the command that differs from a text only in its first word, as `kill S2` does from `kil S2`; `None` if the
 /// parser suggests no such command.
-fn correct_typo(run: &Run, text: &str) -> Option<String> {
-    let cluster = &run.timeline.frame().cluster;
+fn correct_typo(timeline: &Timeline, text: &str) -> Option<String> {
+    let cluster = &timeline.frame().cluster;
     let error = command::parse(cluster, text).err()?;
     let offer = mistakes::of_syntax_without_help(cluster, text, &error).offer?;
     (offer.split_once(' ')?.1 == text.split_once(' ')?.1).then_some(offer)
 }
 
 /// Returns whether a text is valid at the draft's place, and adds a line or a wait. A script's comment adds neither.
-fn can_insert(run: &Run, draft: &Draft, text: &str) -> bool {
-    let Some(before) = Take::of_recording(run.timeline.player().recording()) else { return false };
-    write_line(&before, draft, text, run.timeline.latest())
+fn can_insert(timeline: &Timeline, draft: &Draft, text: &str) -> bool {
+    let Some(before) = Take::of_recording(timeline.player().recording()) else { return false };
+    write_line(&before, draft, text, timeline.latest())
         .is_ok_and(|(lines, added)| lines.len() > before.lines.len() || added > Micros(0))
 }
 
@@ -219,7 +222,7 @@ fn omit_ending(run: &mut Run, cx: &mut Context) {
 }
 
 fn keep_winner(run: &mut Run, role: &mut Role, cx: &mut Context, position: usize) {
-    let Some(id) = find_earlier_leader(run, position) else { return };
+    let Some(id) = find_earlier_leader(&run.demo, position) else { return };
     let change = |before: &Take, _| match winner::restore(before, position, id) {
         Some(lines) => Ok((lines, Micros(0))),
         None => Err(phrase!("demo.keep_winner.failed", s = id).to_string()),

@@ -10,18 +10,18 @@ use crate::recording::saved::{MARK_COMMENT, NO_ENDING_COMMENT};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Demo {
     /// The line that is being written; `None` if there is none.
-    pub draft: Option<Draft>,
+    pub(super) draft: Option<Draft>,
     /// Whether *Edit* was pressed, and the list has yet to open.
-    pub is_list_requested: bool,
+    pub(super) is_list_requested: bool,
     /// What each caption stood over before the demo was edited. A caption that was written since then has no item.
-    pub backdrops: BTreeMap<CaptionId, Backdrop>,
+    pub(super) backdrops: BTreeMap<CaptionId, Backdrop>,
     /// What is wrong with a line, by the line's position in the recording.
-    pub marks: BTreeMap<usize, Mark>,
+    pub(super) marks: BTreeMap<usize, Mark>,
     /// The player's edition to which `marks` belongs; `None` if they must be found again.
-    pub marks_revision: Option<u32>,
+    pub(super) marks_revision: Option<u32>,
     /// A hash of the last line, if the author wants no stop that shows how the run ends. That stop comes back when the
     /// demo is extended, because the clicker would otherwise never play the new lines.
-    pub no_ending_after: Option<TextHash>,
+    pub(super) no_ending_after: Option<TextHash>,
 }
 
 /// Returns the hash of a run's last line; `None` if it has no lines.
@@ -102,6 +102,27 @@ pub enum DemoAction {
 }
 
 impl Demo {
+    pub fn draft(&self) -> Option<&Draft> {
+        self.draft.as_ref()
+    }
+
+    pub fn is_list_requested(&self) -> bool {
+        self.is_list_requested
+    }
+
+    pub(crate) fn marks(&self) -> &BTreeMap<usize, Mark> {
+        &self.marks
+    }
+
+    pub(crate) fn no_ending_after(&self) -> Option<TextHash> {
+        self.no_ending_after
+    }
+
+    /// Shows the ending of another undo step or run.
+    pub(crate) fn restore_ending(&mut self, no_ending_after: Option<TextHash>) {
+        self.no_ending_after = no_ending_after;
+    }
+
     /// Returns comments for a saved run, from which [`Demo::read`] restores the captions' marks and a deleted ending.
     pub fn write(&self) -> String {
         let mut comments = String::new();

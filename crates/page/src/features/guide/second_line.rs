@@ -53,10 +53,11 @@ pub fn choose(page: &RunPage, narration: &Narration, card: Option<&Card>, old_ti
 
 /// Says that commands wait because nobody leads, or for a majority; `None` if none does. The ring has no client for them yet.
 fn describe_unsent(run: &Run) -> Option<String> {
-    let first = run.stage.queue.commands().next().filter(|_| run.timeline.now() >= run.timeline.latest())?;
+    let first =
+        run.commands.queue().commands().next().filter(|_| run.timeline.now() >= run.timeline.latest())?;
     let cluster = &run.timeline.frame().cluster;
     if cluster.leader().is_none() {
-        return Some(phrase!("story.unsent", n = run.stage.queue.len()).to_string());
+        return Some(phrase!("story.unsent", n = run.commands.queue().len()).to_string());
     }
     Scene::of(cluster).majority_side.is_none().then(|| {
         let answer = answers::of_waiting(run, first);

@@ -61,9 +61,9 @@ impl ShortAnswer {
 pub fn propose_repairs(page: &RunPage, diagnosis: &Diagnosis) -> Proposals {
     let policy = page.policy();
     Proposals::of(&page.run.timeline.frame().cluster, diagnosis, &|statements| policy.allows_all(statements))
-        .with_leaving(&page.run.stage.queue.leaving)
+        .with_leaving(&page.run.commands.queue().leaving)
         .with_waiting_change(
-            page.run.stage.queue.entered(&page.run.timeline).any(|it| queue::is_change(&it.statement)),
+            page.run.commands.queue().entered(&page.run.timeline).any(|it| queue::is_change(&it.statement)),
         )
 }
 

@@ -70,7 +70,7 @@ fn selectors_for(page: &RunPage, selection: Selection) -> Vec<String> {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_selectors(run: &Run, event: EventId) -> Option<Vec<String>> {
     let cluster = &run.timeline.frame().cluster;
-    let mut items = run.transcript.items.iter().filter(|item| item.event == Some(event));
+    let mut items = run.commands.transcript().items.iter().filter(|item| item.event == Some(event));
     let (client, sequence) = items.find_map(|item| item.answer().filter(|it| it.entry.is_some())?.call)?;
     let write = Trace::of(cluster, client, cluster.clients.get(&client)?.call(sequence)?);
     Some(write.copies().iter().map(|(server, index)| cell_selector(*server, *index)).collect())

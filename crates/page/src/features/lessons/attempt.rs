@@ -30,7 +30,7 @@ pub(crate) fn keep(lesson: &Rc<LessonState>, run: &Run, cx: &mut Context) {
     let played = play_to_end(&mut judged, run, cx);
     if is_beaten(&judged, cx) {
         forget(lesson, cx);
-    } else if sync::count_actions(run.timeline.player(), lesson) > 0 || !run.stage.queue.is_empty() {
+    } else if sync::count_actions(run.timeline.player(), lesson) > 0 || !run.commands.queue().is_empty() {
         let key = cx.visitor.course.attempt_key(lesson);
         cx.request(Request::KeepAttempt(key, Some(saved_run::write(&played).into())));
     }

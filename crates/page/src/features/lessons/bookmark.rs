@@ -49,7 +49,7 @@ pub(crate) fn has_own_run(lesson: &LessonState, run: &Run) -> bool {
             || run.timeline.latest() > segment.end.0
             || run.timeline.player().time_and_event_count() > segment.end
     });
-    lesson.at.away || lesson.at.actions > 0 || has_gone_on || !run.stage.queue.is_empty()
+    lesson.at.away || lesson.at.actions > 0 || has_gone_on || !run.commands.queue().is_empty()
 }
 
 /// Returns to a stop in the step that has just loaded.
@@ -97,6 +97,6 @@ pub(crate) fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, 
     sync::sync_step(run, role, cx);
     run.timeline.restore(attempt.open.now, attempt.open.end);
     run.branches = saved_run::restore_branches(&attempt);
-    run.stage.queue = saved_run::restore_queue(&attempt.open);
+    run.commands.restore_queue(saved_run::restore_queue(&attempt.open));
     true
 }

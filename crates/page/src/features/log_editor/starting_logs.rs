@@ -17,6 +17,7 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
 use crate::store::decode_command;
 use crate::story::sides::is_gone;
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -86,7 +87,7 @@ pub(crate) fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Give
 
 /// Returns the set-up of a run with these logs and the present settings. `given` replaces one server's state.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn setup(run: Option<&Run>, logs: &StartingLogs, mut given: Option<Given>) -> Setup {
+pub fn setup(open: Option<&Timeline>, logs: &StartingLogs, mut given: Option<Given>) -> Setup {
     let rows = &logs.table.logs;
     // The servers start in the highest term that occurs anywhere. If they started in a lower term, one of them could be
     // elected for a term that already has entries, which can't happen in Raft. Some logs need an even later term, whose
@@ -118,10 +119,10 @@ pub fn setup(run: Option<&Run>, logs: &StartingLogs, mut given: Option<Given>) -
     all.extend(given);
     let mut setup = Setup { servers: rows.len() as u16, given: all, ..Setup::default() };
     // Keep the seed, settings and rules, unless they come from real servers, whose settings don't suit a simulated run.
-    if let Some(run) = run.filter(|run| !run.timeline.player().recording().is_real()) {
-        let cluster = &run.timeline.frame().cluster;
+    if let Some(open) = open.filter(|open| !open.player().recording().is_real()) {
+        let cluster = &open.frame().cluster;
         (setup.seed, setup.settings, setup.rules) =
-            (run.timeline.player().recording().setup.seed, cluster.settings.clone(), cluster.rules);
+            (open.player().recording().setup.seed, cluster.settings.clone(), cluster.rules);
     }
     setup
 }

@@ -16,13 +16,27 @@ pub struct StartingLogs {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogEditor {
-    pub logs: StartingLogs,
+    pub(super) logs: StartingLogs,
     /// The table of `logs` written as text, or whatever the user has typed in its place.
-    pub text: String,
+    pub(super) text: String,
     /// The text with which the editor opened.
-    pub first_text: String,
+    pub(super) first_text: String,
     /// Why the text can't be read, or the run can't start; `None` if nothing is wrong.
-    pub error: Option<String>,
+    pub(super) error: Option<String>,
+}
+
+impl LogEditor {
+    pub fn table(&self) -> &Table {
+        &self.logs.table
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    pub fn error(&self) -> &Option<String> {
+        &self.error
+    }
 }
 
 /// An action in the log editor. Servers are counted from 0, and indexes from 1.

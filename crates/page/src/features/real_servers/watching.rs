@@ -53,7 +53,7 @@ pub(crate) fn open_real_branch(run: &mut Run, role: &mut Role, cx: &mut Context)
 fn track(run: &mut Run) {
     run.timeline.playback_mut().choose_speed(REAL_TIME);
     run.timeline.playback_mut().play();
-    run.guide.idle_time = None;
+    run.guide.end_idle_time();
     run.timeline.track_real_time(true);
 }
 
@@ -184,7 +184,8 @@ pub(crate) fn replace_by_loaded(run: &mut Run, role: &mut Role, cx: &mut Context
     }
     let has_set_aside = !is_same_run && was_real && is_worth_keeping;
     if is_same_run {
-        (run.branches, run.output) = (branches, before.console);
+        run.branches = branches;
+        run.commands.restore_output(before.console);
     } else {
         // Each step can hold a whole recording, so only one is kept.
         run.branches.undo_stack.extend(if is_worth_keeping {

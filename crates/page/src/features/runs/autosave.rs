@@ -44,9 +44,10 @@ pub(crate) fn has_changes(page: &RunPage) -> bool {
 
 pub(crate) fn has_own_statements(page: &RunPage) -> bool {
     // Until real servers have answered, the open run is only a placeholder, and so isn't worth saving.
-    let has_waiting = !page.run.stage.queue.is_empty() && !matches!(page.role, Role::Live);
+    let has_waiting = !page.run.commands.queue().is_empty() && !matches!(page.role, Role::Live);
     has_waiting
-        || page.run.timeline.player().recording().acts.len() > usize::from(page.run.guide.has_only_auto_write)
+        || page.run.timeline.player().recording().acts.len()
+            > usize::from(page.run.guide.has_only_auto_write())
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.

@@ -31,7 +31,7 @@ pub(crate) fn open_saved_run(
     run.timeline.playback_mut().pause(Pause::Waiting);
     saved.speed.into_iter().for_each(|stop| run.timeline.playback_mut().choose_speed(stop));
     run.timeline.restore(*now, *end);
-    run.stage.queue = saved_run::restore_queue(&saved.open);
+    run.commands.restore_queue(saved_run::restore_queue(&saved.open));
     run.branches = saved_run::restore_branches(saved);
     let console = phrase!("open.continues", n = run.timeline.player().recording().acts.len()).to_string();
     run.print(LineContent::Remark(console));

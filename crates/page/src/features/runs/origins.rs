@@ -16,7 +16,7 @@ pub(crate) const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 /// Warns once if the run has reached its limit of memory, and once as soon as a difference is detected.
 pub(crate) fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec<Effect>) {
     // Each statement clears the notice, so the warning waits for the last line of a paste or a script.
-    let has_more_lines = run.timeline.runs_script() || !run.stage.queue.is_empty();
+    let has_more_lines = run.timeline.runs_script() || !run.commands.queue().is_empty();
     if run.timeline.player().exceeds_memory_limit()
         && !run.is_large
         && !run.timeline.tracks_real_time()

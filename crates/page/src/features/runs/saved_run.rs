@@ -27,7 +27,7 @@ pub fn capture(run: &Run) -> SavedRun {
         end: run.timeline.latest(),
         now: run.timeline.moment(),
         origin: run.timeline.player().origin(),
-        waiting: capture_queue(&run.stage.queue),
+        waiting: capture_queue(run.commands.queue()),
     };
     SavedRun {
         open,

@@ -154,7 +154,7 @@ fn steps_through_inside(page: &Page, direction: Direction) -> bool {
 /// lesson, because that would lose work.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn message_for_escape(page: &Page, focus: Focus) -> Action {
-    let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.stage.mistake.is_some());
+    let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.commands.mistake().is_some());
     if page.run().is_some_and(|run| run.timeline.skip().is_some()) {
         Action::Time(TimeAction::StopSkip)
     } else if page.run().is_some_and(|run| run.timeline.is_seeking_far()) && page.screen.overlay().is_none() {

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use crate::features::commands::console::command::time;
-use crate::features::commands::console::command::{self, Entrance, expects_refusal, print_line};
+use crate::features::commands::console::command::{self, Entrance, expects_refusal};
 use crate::features::commands::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::features::commands::state::Mistake;
 use crate::features::commands::{self, EnteredLine, Manner};
@@ -19,7 +19,7 @@ use crate::recording::{Author, Moment, Timed};
 use crate::script::session::LineProgress;
 use crate::script::{self, Error, Line, LineResult, Session};
 use crate::timeline::Timeline;
-use crate::timeline::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::timeline::last_statement::MAX_STATEMENT_EVENTS;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -89,8 +89,7 @@ fn run_parsed(
     let progress = Rc::make_mut(&mut run.script_progress);
     return_to_script(&mut run.timeline, progress);
     let mut statements = run.timeline.player().executed_statement_count();
-    run.last_statement =
-        LastStatement { asker: progress.session.asker, ..LastStatement::since(run.timeline.player()) };
+    run.commands.begin_line_after(progress.session.asker, &run.timeline);
     let mut acts = Vec::new();
     let result = advance_session(progress, text, line, &mut acts);
     let end = position_of(&progress.session);
@@ -107,7 +106,7 @@ fn run_parsed(
             if new_act.is_some() { run.timeline.player().executed_statement_count() + 1 } else { statements };
         print_and_record(run, role, cx, text, result, new_act);
         // An assignment's locks may refuse what the session has done.
-        failure = failure.or(run.last_statement.refused.clone());
+        failure = failure.or(run.commands.refusal().cloned());
     }
 
     let player = run.timeline.player();
@@ -182,7 +181,7 @@ fn print_and_record(
         _ = commands::execute(run, role, cx, line, Manner::Exact);
     }
     if act.is_none() || reply != CommandReply::None {
-        run.list_command(Unrecorded::of_text(Author::Script, text, reply));
+        run.commands.list_command(&run.timeline, Unrecorded::of_text(Author::Script, text, reply));
     }
-    script::hint(text).into_iter().for_each(|hint| print_line(run, LineContent::Remark(hint)));
+    script::hint(text).into_iter().for_each(|hint| run.print(LineContent::Remark(hint)));
 }

@@ -25,18 +25,25 @@ pub struct ScriptRunner {
 #[derive(Clone, Debug, Default)]
 pub struct ScriptProgress {
     /// The lines that this is about. If the open script has others, as after a reload, the other fields are out of date.
-    pub lines: Option<Rc<[(usize, String)]>>,
-    pub session: Session,
+    pub(super) lines: Option<Rc<[(usize, String)]>>,
+    pub(super) session: Session,
     /// Where the latest line has ended; `None` if the next line runs at the playhead.
-    pub position: Option<ScriptPosition>,
+    pub(super) position: Option<ScriptPosition>,
     /// The rest of the latest line, if that takes several frames.
-    pub unfinished: Option<Box<Line>>,
+    pub(super) unfinished: Option<Box<Line>>,
     /// Whether the script runs only until that line has ended.
-    pub stops_after_line: bool,
+    pub(super) stops_after_line: bool,
     /// The number of each line that has failed, and why.
-    pub failures: Vec<(usize, String)>,
+    pub(super) failures: Vec<(usize, String)>,
     /// Whether the run opens as a story after the last line, if it has captions.
-    pub opens_story: bool,
+    pub(super) opens_story: bool,
+}
+
+#[cfg(test)]
+impl ScriptProgress {
+    pub(crate) fn failures(&self) -> &[(usize, String)] {
+        &self.failures
+    }
 }
 
 /// A script with wrong lines.

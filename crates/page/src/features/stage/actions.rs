@@ -44,7 +44,7 @@ pub fn add_server(run: &Run) -> Action {
 }
 
 fn add_next_server(run: &Run) -> Statement {
-    let server = run.stage.unused_server(&run.timeline.frame().cluster);
+    let server = run.commands.unused_server(&run.timeline.frame().cluster);
     Statement::Add { server, learner: false, at: None }
 }
 

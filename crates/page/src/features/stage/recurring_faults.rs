@@ -23,7 +23,7 @@ pub(crate) fn start_load(run: &Run) -> Vec<Statement> {
     let mut statements =
         Vec::from_iter((!cluster.settings.timers).then(|| Statement::Set(vec![Setting::Timers(true)])));
     if cluster.loads.is_empty() {
-        let named = run.stage.named_clients.updated(run.timeline.player());
+        let named = run.commands.find_named_clients(&run.timeline);
         // c1 stays free for lines that run as they are written.
         let clients = named.list_idle(cluster).filter(|id| *id != ClientId(1)).take(LOAD_CLIENTS);
         statements

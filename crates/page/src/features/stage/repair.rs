@@ -13,15 +13,16 @@ use crate::raft::options::BackUp;
 use crate::sim::event::{Event, EventId};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
+use crate::timeline::Timeline;
 
 /// The number of events after a jump of nextIndex during which the replay is offered.
 const MAX_EVENTS_SINCE_JUMP: usize = 150;
 
 /// Returns the first of the recent events in which nextIndex went back by several entries. Ignores servers that were
 /// added during the run, because filling their empty logs is not a repair.
-fn first_jump(run: &Run) -> Option<EventId> {
-    let events = run.timeline.player().events();
-    let is_joining = |id: ServerId| id.0 > run.timeline.player().recording().setup.servers;
+fn first_jump(timeline: &Timeline) -> Option<EventId> {
+    let events = timeline.player().events();
+    let is_joining = |id: ServerId| id.0 > timeline.player().recording().setup.servers;
     let jumps = |event: &&Event| {
         event.notes().any(|(_, note)| matches!(note, Note::BackedUp { follower, from, to } if from.0 > to.0 + 1 && !is_joining(*follower)))
     };
@@ -37,14 +38,14 @@ pub fn is_offered(page: &RunPage) -> bool {
         && !page.run.timeline.player().recording().is_real()
         && page.run.timeline.frame().cluster.settings.server.back_up == BackUp::Term
         && page.policy().allows(&Action::Open(OpenAction::RepairByEntry))
-        && first_jump(page.run).is_some()
+        && first_jump(&page.run.timeline).is_some()
 }
 
 /// Goes back to just before nextIndex jumped, and plays from there with `back-up=entry`. The original run is kept as a
 /// branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn replay_by_entry(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    let Some(jump) = first_jump(run) else { return };
+    let Some(jump) = first_jump(&run.timeline) else { return };
     run.timeline.move_to_event(EventId(jump.0 - 1));
     commands::press(run, role, cx, [Statement::Set(vec![Setting::BackUp(BackUp::Entry)])]);
     run.timeline.playback_mut().play();

@@ -59,7 +59,7 @@ pub(crate) fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
         || cx.surface.keeps_layout()
         || role.is_staged()
         || recording.is_real()
-        || run.demo.no_ending_after == hash_last_line(recording)
+        || run.demo.no_ending_after() == hash_last_line(recording)
         // Replaying such a run would block the page.
         || run.timeline.player().timeline().until() < run.timeline.latest()
         || ends_with_note && recording.ever_broken().are_modified();

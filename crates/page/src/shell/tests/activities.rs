@@ -220,7 +220,7 @@ fn describe(model: &Model) -> String {
             "{:?} at {:?}, waiting {:?}\nspeed 1/{}, playing {}",
             statements(model),
             run.timeline.player().time_and_event_count(),
-            run.stage.queue.print(),
+            run.commands.queue().print(),
             run.timeline.playback().slowdown(),
             run.timeline.playback().playing
         )

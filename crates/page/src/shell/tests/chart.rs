@@ -20,7 +20,14 @@ fn summarize(model: &Model) -> Summary {
 }
 
 fn list_commands(model: &Model) -> Vec<&str> {
-    model.run().transcript.items.iter().filter_map(|item| Some(item.answer()?.command.as_str())).collect()
+    model
+        .run()
+        .commands
+        .transcript()
+        .items
+        .iter()
+        .filter_map(|item| Some(item.answer()?.command.as_str()))
+        .collect()
 }
 
 #[test]
@@ -35,7 +42,7 @@ fn a_write_that_waits_in_the_page_keeps_its_place_and_its_time() {
 
     enter_all(&mut model, &["start S1", "run 1s"]);
     assert_eq!(list_commands(&model), [&lines[..], &["start S1", "run 1s"]].concat());
-    let answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
+    let answers = model.run().commands.transcript().items.iter().filter_map(|item| item.answer());
     let times = Vec::from_iter(answers.map(|answer| answer.took.as_str()).filter(|took| !took.is_empty()));
     assert!(times.len() == 2 && times.iter().all(|took| took.starts_with("10.")), "{times:?}");
     let answered = summarize(&model);

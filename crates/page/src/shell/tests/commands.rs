@@ -61,16 +61,16 @@ pub(super) fn paste(model: &mut Model, lines: &[&str]) {
 
 /// Types a line, and returns whether it was accepted.
 fn try_typing(model: &mut Model, line: &str) -> bool {
-    let first = model.run().output.next_id();
-    model.run_mut().last_statement.refused = None;
+    let first = model.run().commands.output().next_id();
+    model.with_run(|run, _, _| run.commands.begin_line(&run.timeline));
     enter(model, line);
     // A waiting command that is refused while time passes is not this line's fault.
     let is_refused = if FAULTS.contains(&line) {
         !list_errors(model, first).is_empty()
     } else {
-        model.run().last_statement.refused.is_some()
+        model.run().commands.refusal().is_some()
     };
-    model.run().stage.mistake.is_none() && !is_refused
+    model.run().commands.mistake().is_none() && !is_refused
 }
 
 fn acts(model: &Model) -> Vec<Timed> {
@@ -81,7 +81,7 @@ fn acts(model: &Model) -> Vec<Timed> {
 fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) {
     (
         acts(model),
-        model.run().stage.queue.print(),
+        model.run().commands.queue().print(),
         model.run().timeline.now(),
         model.run().timeline.playback().playing,
         answers::latest(&model.run_page()),
@@ -90,7 +90,7 @@ fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) 
 
 /// Returns the answers under the field and in the transcript.
 fn all_answers(model: &Model) -> (Vec<Answer>, Vec<String>) {
-    let answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
+    let answers = model.run().commands.transcript().items.iter().filter_map(|item| item.answer());
     (answers::latest(&model.run_page()), answers.map(Answer::to_line).collect())
 }
 
@@ -232,14 +232,14 @@ fn waiting_commands_go_on_after_a_reload() {
     let mut model = three_servers(false);
     let lines = ["SET x \"a\\nb c\"", "GET x", "SET y 2 @S2", "add S4", "remove leader"];
     paste(&mut model, &lines);
-    assert_eq!(model.run().stage.queue.len(), lines.len());
+    assert_eq!(model.run().commands.queue().len(), lines.len());
     let left_open = Some(("Run".into(), saved_run::write(model.run())));
     let mut reloaded =
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
-    assert!(reloaded.run().stage.queue.statements().eq(model.run().stage.queue.statements()));
+    assert!(reloaded.run().commands.queue().statements().eq(model.run().commands.queue().statements()));
     enter(&mut model, "run 1s");
     enter(&mut reloaded, "run 1s");
-    assert_eq!((acts(&reloaded), reloaded.run().stage.queue.len()), (acts(&model), 0));
+    assert_eq!((acts(&reloaded), reloaded.run().commands.queue().len()), (acts(&model), 0));
 }
 
 #[test]
@@ -290,6 +290,6 @@ fn a_pasted_script_finds_its_waiting_commands_done() {
     for wait in ["run 100ms", "settle", "run until reply 3", "step 100", "at 200ms heal"] {
         let mut model = three_servers(true);
         paste(&mut model, &["INCR n", "INCR n", "INCR n", wait, "expect reply 3"]);
-        assert_eq!(model.run().stage.mistake, None, "{wait}");
+        assert_eq!(model.run().commands.mistake(), None, "{wait}");
     }
 }

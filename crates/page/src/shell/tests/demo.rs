@@ -49,7 +49,9 @@ fn send(model: &mut Model, msg: DemoAction) {
 fn write(model: &mut Model, draft: Draft, text: &str) -> String {
     send(model, DemoAction::Write(Some(draft)));
     send(model, DemoAction::Submit(text.into()));
-    model.run_mut().demo.draft.take().map(|draft| draft.mistake).unwrap_or_default()
+    let mistake = model.run().demo.draft().map(|draft| draft.mistake.clone());
+    update(model, Action::Demo(DemoAction::Write(None)));
+    mistake.unwrap_or_default()
 }
 
 fn action_at(position: usize) -> Draft {
@@ -105,7 +107,7 @@ fn deleting_an_action_marks_the_action_that_needed_it() {
     assert_eq!(list(&model), ["one", &write_of(&model), "two", "start S4!", "three"]);
     assert!(mark(&model, 3).contains("impossible"), "{}", mark(&model, 3));
     write(&mut model, action_at(3), "kill S4");
-    assert!(model.run().demo.marks.is_empty(), "{:?}", list(&model));
+    assert!(model.run().demo.marks().is_empty(), "{:?}", list(&model));
 }
 
 #[test]
@@ -147,7 +149,7 @@ fn a_caption_that_is_a_command_is_offered_as_an_action() {
     let before = list(&model);
     send(&mut model, DemoAction::Write(Some(caption_at(2))));
     send(&mut model, DemoAction::Submit("kill S5".into()));
-    assert!(model.run().demo.draft.as_ref().is_some_and(|draft| draft.mistake.contains("is a command")));
+    assert!(model.run().demo.draft().is_some_and(|draft| draft.mistake.contains("is a command")));
     assert_eq!(list(&model), before);
     send(&mut model, DemoAction::Submit("kill S5".into()));
     assert!(!editor::list_rows(model.run())[2].is_caption && list(&model)[2] == "kill S5");
@@ -361,5 +363,5 @@ fn a_run_can_be_edited_right_after_its_first_caption() {
     assert!(!editor::can_open(&model.run_page()));
     enter(&mut model, "note \"one\"");
     send(&mut model, DemoAction::Open);
-    assert!(editor::is_offered(&model.run_page()) && model.run().demo.is_list_requested);
+    assert!(editor::is_offered(&model.run_page()) && model.run().demo.is_list_requested());
 }

@@ -136,7 +136,7 @@ impl Visitor {
     }
 
     fn edit_logs(&mut self, model: &Model) -> Option<Msg> {
-        let logs = &model.activity().run()?.stage.log_editor.as_ref()?.logs.table.logs;
+        let logs = &model.activity().run()?.log_editor.as_ref()?.table().logs;
         let server = self.below(logs.len());
         let index = 1 + self.below(logs[server].len() + 2);
         let edit = match self.below(10) {
@@ -379,7 +379,7 @@ impl Visitor {
 /// Works out what the views would show, which may panic too.
 fn prepare_views(model: &Model) {
     if let Some(Ok(table)) =
-        model.activity().run().and_then(|run| run.stage.log_editor.as_deref()).map(log_editor::puzzle_table)
+        model.activity().run().and_then(|run| run.log_editor.as_deref()).map(log_editor::puzzle_table)
     {
         Solution::of(table).answers();
     }

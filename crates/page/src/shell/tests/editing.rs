@@ -66,16 +66,16 @@ fn history_search_fills_in_the_chosen_line() {
         history: vec!["SET x 1".into(), "kill S1".into(), "SET y 2".into()],
         ..StartupInput::default()
     });
-    model.with_run(|run, role, cx| edit(run, role, cx, Edit::Search));
+    model.with_activity(|activity, cx| edit(activity, cx, Edit::Search));
     assert_eq!(type_in(&mut model, "set"), ["SET y 2", "SET x 1"]);
-    model.with_run(|run, role, cx| edit(run, role, cx, Edit::Walk(Direction::Onward)));
+    model.with_activity(|activity, cx| edit(activity, cx, Edit::Walk(Direction::Onward)));
     let chosen = model.place.screen.field.offers.chosen.unwrap();
-    model.with_run(|run, role, cx| edit(run, role, cx, Edit::Take(chosen)));
+    model.with_activity(|activity, cx| edit(activity, cx, Edit::Take(chosen)));
     assert_eq!(
         (model.place.screen.field.input.as_str(), model.place.screen.field.offers.are_open()),
         ("SET x 1", false)
     );
-    model.with_run(|run, role, cx| edit(run, role, cx, Edit::Walk(Direction::Back)));
+    model.with_activity(|activity, cx| edit(activity, cx, Edit::Walk(Direction::Back)));
     assert_eq!(model.place.screen.field.input, "SET y 2", "the arrows go through the history again");
 }
 
@@ -92,7 +92,7 @@ fn pasted_lines_run_as_a_script() {
     );
     assert!(model.run().timeline.frame().cluster.machines[&ServerId(5)].host.is_none());
     assert_eq!(model.place.screen.field.input, "");
-    model.with_run(|run, role, cx| edit(run, role, cx, Edit::Walk(Direction::Back)));
+    model.with_activity(|activity, cx| edit(activity, cx, Edit::Walk(Direction::Back)));
     assert_eq!(model.place.screen.field.input, "kill S5", "its lines are in the history");
 }
 
@@ -104,7 +104,7 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
     {
         let text = format!("SET x 1\n\n{line}\nGET x");
         update(&mut model, Command::Typed(text.clone()));
-        let reason = model.run().stage.mistake.clone().unwrap().reason;
+        let reason = model.run().commands.mistake().cloned().unwrap().reason;
         assert!(reason.contains(&format!("line 3, `{line}`")) && reason.contains(cause), "{reason}");
         assert_eq!((statements(&model).len(), &model.place.screen.field.input), (0, &text));
     }
@@ -126,7 +126,7 @@ fn a_line_that_the_cluster_refuses_takes_the_whole_paste_back() {
     let before = state(&model);
     let text = "SET x 1\nrun 1s\nkill S5\nkill S5\nGET x";
     update(&mut model, Command::Typed(text.into()));
-    let reason = model.run().stage.mistake.clone().unwrap().reason;
+    let reason = model.run().commands.mistake().cloned().unwrap().reason;
     assert!(reason.starts_with("Nothing was run, because of line 4, `kill S5`. S5 "), "{reason}");
     assert_eq!((state(&model), &*model.place.screen.field.input), (before, text));
     assert_eq!(model.run().timeline.operation_log().0.borrow().of((ClientId(1), 1)), []);
@@ -153,7 +153,7 @@ fn the_headline_keeps_similar_keys_apart() {
 fn an_ambiguous_line_is_refused_however_it_arrives() {
     let (mut model, _) = with_a_leader();
     super::stage::enter(&mut model, "SET x 1;");
-    assert_eq!(model.run().stage.mistake.clone().and_then(|it| it.offer).as_deref(), Some("SET x 1"));
+    assert_eq!(model.run().commands.mistake().cloned().and_then(|it| it.offer).as_deref(), Some("SET x 1"));
     assert_eq!((statements(&model).len(), &*model.place.screen.field.input), (0, "SET x 1;"));
     assert!(!run_command_line(&mut model, "SET x 1;"));
     run_command_line(&mut model, "SET x \"1;\"");
@@ -216,11 +216,11 @@ fn transcript_is_copied_with_the_disabled_rules_and_can_be_cleared() {
     let (mut model, _) = with_a_leader();
     super::stage::enter(&mut model, "break persist-vote");
     model.effects.clear();
-    model.with_run(|run, role, cx| edit(run, role, cx, Edit::Copy));
+    model.with_activity(|activity, cx| edit(activity, cx, Edit::Copy));
     let expected = "# Modified Raft without persist-vote\n> break persist-vote\nDone.\n";
     assert_eq!(model.effects, [Effect::Copy(expected.into())]);
     super::stage::enter(&mut model, " Clear ");
-    assert!(model.run().transcript.items.is_empty());
+    assert!(model.run().commands.transcript().items.is_empty());
 }
 
 #[test]

@@ -22,11 +22,7 @@ use raftarium_sim::host::system_command;
 fn enter_all(model: &mut Model, lines: &[&str]) {
     for line in lines {
         enter(model, line);
-        assert_eq!(
-            (&model.run().stage.mistake, &model.run().last_statement.refused),
-            (&None, &None),
-            "{line}"
-        );
+        assert_eq!((model.run().commands.mistake(), model.run().commands.refusal()), (None, None), "{line}");
     }
 }
 
@@ -133,14 +129,14 @@ fn an_expiry_names_its_key_and_is_no_fault() {
     };
     enter(&mut model, &format!("at {}us", deadline.0));
     assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
-    assert!(!model.run().transcript.to_text().contains("expired"));
+    assert!(!model.run().commands.transcript().to_text().contains("expired"));
     enter(&mut model, "run 1s");
     assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
-    let text = model.run().transcript.to_text();
+    let text = model.run().commands.transcript().to_text();
     assert!(text.ends_with("# lock has expired.\n"), "{text}");
     assert_eq!(faults::list(&model.run_page()), []);
     enter(&mut model, "go 300 ms");
-    assert!(!model.run().transcript.to_text().contains("expired"));
+    assert!(!model.run().commands.transcript().to_text().contains("expired"));
 }
 
 proptest! {
@@ -196,7 +192,8 @@ fn the_answer_of_ttl_is_what_was_left_and_stays() {
         for line in ["run 3s", "SET lock bob TTL 600s", "run 200ms", "heal"] {
             let answer = model
                 .run()
-                .transcript
+                .commands
+                .transcript()
                 .items
                 .iter()
                 .filter_map(|it| it.answer())
@@ -271,7 +268,7 @@ fn an_expiry_and_the_kill_after_a_slow_removal_are_not_the_visitors_actions() {
 fn a_read_names_an_entry_only_if_it_took_one() {
     let (mut model, _) = with_lock("5s");
     enter_all(&mut model, &["GET lock", "run 100ms", "TTL lock", "run 100ms"]);
-    let answers = model.run().transcript.items.iter().filter_map(|it| it.answer());
+    let answers = model.run().commands.transcript().items.iter().filter_map(|it| it.answer());
     let reads = answers.filter(|it| ["GET lock", "TTL lock"].contains(&it.command.as_str()));
     assert_eq!(Vec::from_iter(reads.map(|it| it.entry.map(|index| index.0))), [None, Some(3)]);
 }
@@ -280,7 +277,7 @@ fn a_read_names_an_entry_only_if_it_took_one() {
 fn a_lock_that_cannot_expire_exists_for_ttl_as_it_does_for_get() {
     let (mut model, _) = with_lock("1s");
     enter_all(&mut model, &["kill S2 S3", "run 2s", "TTL lock @S1 local", "run 100ms"]);
-    let mut answers = model.run().transcript.items.iter().filter_map(|it| it.answer());
+    let mut answers = model.run().commands.transcript().items.iter().filter_map(|it| it.answer());
     let answer = answers.find(|it| it.command.starts_with("TTL")).unwrap().to_line();
     assert!(answer.starts_with("0ms left."), "{answer}");
 }

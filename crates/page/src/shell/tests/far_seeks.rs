@@ -82,7 +82,7 @@ fn a_refused_line_after_a_far_run_keeps_the_run_and_the_rest() {
     arrive(&mut model);
     assert_eq!((statements(&model), model.run().timeline.now()), (vec!["kill S4".to_string()], FAR));
     assert_eq!(model.place.screen.field.input, "resume S5\nkill S3");
-    assert!(model.run().stage.mistake.as_ref().unwrap().reason.contains("S5"));
+    assert!(model.run().commands.mistake().unwrap().reason.contains("S5"));
 }
 
 #[test]

@@ -28,7 +28,7 @@ fn is_highlighted(model: &Model, selector: &str) -> bool {
 /// Returns the event that *Commands* links to the first command that begins like this.
 fn find_event_of(model: &mut Model, command: &str) -> EventId {
     update(model, Msg::Frame(0.0));
-    let mut items = model.run().transcript.items.iter();
+    let mut items = model.run().commands.transcript().items.iter();
     items.find(|item| item.answer().is_some_and(|it| it.command.starts_with(command))).unwrap().event.unwrap()
 }
 

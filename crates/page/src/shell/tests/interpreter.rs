@@ -114,7 +114,7 @@ fn a_line_that_a_lock_refuses_lets_no_time_pass() {
 fn a_statement_that_is_refused_at_its_time_is_partly_done() {
     let mut model = new_model();
     assert!(!type_line(&mut model, "at 10ms start S1"));
-    let answer = model.run().transcript.items.last().unwrap().answer().unwrap().to_line();
+    let answer = model.run().commands.transcript().items.last().unwrap().answer().unwrap().to_line();
     assert!(answer.starts_with("Only partly done"), "{answer}");
     assert_eq!(model.run().timeline.now(), Time(10_000));
 }

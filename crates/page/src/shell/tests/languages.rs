@@ -35,7 +35,7 @@ fn a_spanish_page_words_errors_in_spanish() {
         let phrase = Phrase { name: key, slots };
         assert_ne!(phrase.to_string(), phrase.in_english());
         super::update(&mut model, Msg::Frame(0.0));
-        let shown = model.run().transcript.to_text();
+        let shown = model.run().commands.transcript().to_text();
         assert!(shown.contains(&phrase.to_string()), "{lines}: {shown}");
     }
     for (key, answer) in [("s", true), ("y", true), ("n", false)] {

@@ -120,5 +120,5 @@ fn the_editor_changes_a_puzzles_table_and_starts_a_run_from_it() {
     update(&mut model, edit(LogEditorAction::Start));
     assert_eq!((model.page().layout().picture, model.page().layout().tool), (Picture::Ring, None));
     update(&mut model, ToolAction::EditLogs);
-    assert_eq!(log_editor::current(&model.page()).unwrap().text, "S1: 1 2\nS2: 1 2\nS3: 1");
+    assert_eq!(log_editor::current(&model.page()).unwrap().text(), "S1: 1 2\nS2: 1 2\nS3: 1");
 }

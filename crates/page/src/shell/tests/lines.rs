@@ -29,7 +29,7 @@ fn edit_demo(model: &mut Model, before: &str, replaces: bool, text: &str) {
     for msg in [DemoAction::Open, DemoAction::Write(Some(draft)), DemoAction::Submit(text.into())] {
         update(model, msg);
     }
-    assert_eq!(model.run().demo.draft, None);
+    assert_eq!(model.run().demo.draft(), None);
     update(model, SeekAction::ToTime(model.run().timeline.latest()));
 }
 
@@ -66,7 +66,7 @@ fn a_line_of_several_statements_moves_through_time_as_one() {
         let mut model = five_servers();
         enter(&mut model, "kill S4 S5");
         update(&mut model, back);
-        assert_eq!((count_crashed(&model), model.run().transcript.items[0].is_later), (0, true));
+        assert_eq!((count_crashed(&model), model.run().commands.transcript().items[0].is_later), (0, true));
         while count_crashed(&model) == 0 {
             update(&mut model, onward);
         }
@@ -109,10 +109,10 @@ fn a_spelling_that_means_something_else_is_not_shown() {
 fn a_command_that_waits_in_the_past_leaves_the_old_branch_its_lines() {
     let mut model = five_servers();
     enter_all(&mut model, &["kill S1", "run 50ms"]);
-    let crash = model.run().transcript.items[0].moment.unwrap();
+    let crash = model.run().commands.transcript().items[0].moment.unwrap();
     update(&mut model, SeekAction::GoTo(crash));
     enter(&mut model, "SET x 1");
-    assert_eq!(model.run().stage.queue.len(), 1);
+    assert_eq!(model.run().commands.queue().len(), 1);
     update(&mut model, BranchAction::Open(0));
     assert_eq!(items(&model)[0], "kill S1 Done.");
 }

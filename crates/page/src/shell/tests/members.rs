@@ -77,7 +77,7 @@ proptest! {
         for change in list_changes(all).into_iter().filter(|change| is_saved_by_script(&model, change)) {
             let mut typed = copy(&model);
             enter(&mut typed, &change);
-            prop_assert!(typed.run().stage.queue.is_empty(), "{change} waits after {:?}", statements(&model));
+            prop_assert!(typed.run().commands.queue().is_empty(), "{change} waits after {:?}", statements(&model));
             prop_assert!(!replies(&typed)[0].contains("majority"), "{:?}", replies(&typed));
             let denial = if change.starts_with("promote") { "can't be promoted" } else { "would take a majority too" };
             let is_denied = !change.starts_with("reconfigure") && reason.consequence.contains(denial);
@@ -126,7 +126,7 @@ fn a_joining_server_that_is_off_is_named_and_can_be_started() {
 fn the_offer_to_promote_outlasts_the_next_change() {
     let mut model = after(3, "add S4; run 19ms; timeout S2; run 1s; add S5; run 1s");
     let find_offer = |model: &Model| {
-        let mut answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
+        let mut answers = model.run().commands.transcript().items.iter().filter_map(|item| item.answer());
         answers.find(|answer| answer.result == "Joined without a vote.").unwrap().offer.clone()
     };
     let (label, msg) = find_offer(&model).unwrap();

@@ -39,7 +39,7 @@ fn a_name_comes_from_the_recording_and_goes_with_its_line() {
     update(&mut model, Command::Typed("c1: SET lock a".into()));
     update(&mut model, BranchAction::Undo);
     enter(&mut model, &["GET lock", "c1: SET lock a"]);
-    model.with_run(|run, _, _| run.stage = Default::default());
+    model.with_run(|run, _, _| run.commands = Default::default());
     enter(&mut model, &["GET lock"]);
     assert_eq!(list_askers(&model), [1, 1, 2]);
 }
@@ -50,6 +50,6 @@ fn no_kind_of_line_makes_the_next_one_read_the_whole_recording() {
     for line in ["GET x", "c2: SET x 1", "heal", "heal; c3: GET x"] {
         update(&mut model, Command::Typed(line.into()));
         let run = model.run();
-        assert_eq!(run.stage.named_clients, NamedClients::of(run.timeline.player()), "{line}");
+        assert_eq!(*run.commands.cached_named_clients(), NamedClients::of(run.timeline.player()), "{line}");
     }
 }

@@ -102,7 +102,7 @@ fn collect_responses(model: &mut Model) -> Vec<Option<Response>> {
         assert!(
             model.run().timeline.now() < Time(20_000_000),
             "a request hangs: {:?}",
-            model.run().stage.queue
+            model.run().commands.queue()
         );
         enter(model, "run 100ms");
     }
@@ -123,7 +123,7 @@ fn collect_responses(model: &mut Model) -> Vec<Option<Response>> {
 }
 
 fn queue_has_work(model: &Model) -> bool {
-    queue::has_open_request(&model.run().stage, &model.run().timeline.frame().cluster)
+    queue::has_open_request(&model.run().commands, &model.run().timeline.frame().cluster)
 }
 
 fn check_answers(model: &mut Model, lines: &[String]) {
@@ -165,7 +165,7 @@ fn a_request_at_an_old_leader_holds_up_no_later_one() {
         lines.iter().for_each(|line| enter(&mut model, line));
         let replies = super::stage::replies(&model);
         assert!(replies[0].starts_with(later) && !replies[0].contains("Waits"), "{replies:?}");
-        let mut answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
+        let mut answers = model.run().commands.transcript().items.iter().filter_map(|item| item.answer());
         assert!(answers.any(|it| it.command == stuck && it.is_stuck));
     }
 }
@@ -176,11 +176,11 @@ fn check_answers_after_faults(model: &mut Model, lines: &[String]) {
     for line in ["release", "disk S1 usual", "set fsync=1ms", "start S2"] {
         enter(model, line);
     }
-    while !model.run().stage.queue.is_empty() {
+    while !model.run().commands.queue().is_empty() {
         assert!(
             model.run().timeline.now() < Time(20_000_000),
             "a request waits for ever: {:?}",
-            model.run().stage.queue
+            model.run().commands.queue()
         );
         enter(model, "run 200ms");
     }
@@ -210,7 +210,7 @@ fn check_answers_after_faults(model: &mut Model, lines: &[String]) {
 fn steady_cluster() -> Model {
     let mut model = paused_cluster(3, true);
     paste(&mut model, &["set election-timeout=60..90s", "c99: GET k", "run 100ms", "cut c99 - S1"]);
-    assert_eq!(model.run().stage.mistake, None);
+    assert_eq!(model.run().commands.mistake(), None);
     model
 }
 
@@ -231,10 +231,12 @@ fn a_read_waits_for_every_write_that_can_still_be_saved() {
 fn a_waiting_request_says_why_and_can_be_sent_now() {
     let mut model = steady_cluster();
     paste(&mut model, &["kill S2 S3", "SET a 1", "GET a", "run 2s", "GET b @S1", "GET c @S1 local"]);
-    let answer = answers::of_waiting(model.run(), model.run().stage.queue.commands().next().unwrap());
+    let answer = answers::of_waiting(model.run(), model.run().commands.queue().commands().next().unwrap());
     assert_eq!((&*answer.command, &*answer.detail), ("GET a", "Waits so as not to overtake SET a 1."));
     update(&mut model, answer.send_now.unwrap());
-    assert!(model.run().stage.queue.is_empty() && statements(&model).last().unwrap().ends_with("GET a @S1"));
+    assert!(
+        model.run().commands.queue().is_empty() && statements(&model).last().unwrap().ends_with("GET a @S1")
+    );
 }
 
 #[test]
@@ -265,7 +267,7 @@ fn every_pasted_change_runs_after_those_that_it_needs() {
     ] {
         let mut model = paused_cluster(5, true);
         paste(&mut model, &[lines, "run 2s", &format!("expect {claim}")]);
-        assert_eq!(model.run().stage.mistake, None, "{lines}");
+        assert_eq!(model.run().commands.mistake(), None, "{lines}");
     }
     let mut model = paused_cluster(5, true);
     paste(&mut model, &["remove leader", "remove leader", "remove leader", "run 3s"]);
@@ -277,9 +279,9 @@ fn a_long_paste_is_batched_and_loses_no_write() {
     let mut model = paused_cluster(3, true);
     paste(&mut model, &["INCR n"; 130]);
     enter(&mut model, "run 200ms");
-    assert!(model.run().stage.queue.len() < 120);
+    assert!(model.run().commands.queue().len() < 120);
     paste(&mut model, &["run 2s", "expect all holds n=130"]);
-    assert_eq!(model.run().stage.mistake, None);
+    assert_eq!(model.run().commands.mistake(), None);
 }
 
 proptest! {

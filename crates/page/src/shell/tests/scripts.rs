@@ -79,7 +79,7 @@ fn check_everywhere(text: &str) -> Outcome {
     let mut file = opened(text);
     for pass in ["opened", "stopped"] {
         run_to_end(&mut file);
-        let outcome = read_outcome(&file, describe_wrong_lines(&file.run().script_progress.failures));
+        let outcome = read_outcome(&file, describe_wrong_lines(file.run().script_progress.failures()));
         assert!(
             outcome == expected,
             "{pass}: {:?} {:?}\n{text}",
@@ -257,7 +257,7 @@ fn a_script_goes_on_in_the_branch_that_the_visitor_has_begun() {
     enter(&mut model, "kill S2");
     update(&mut model, ScriptAction::Rest);
     assert_eq!(
-        (statements(&model).join("; "), model.run().script_progress.failures.len()),
+        (statements(&model).join("; "), model.run().script_progress.failures().len()),
         ("kill S2; kill S1".into(), 1)
     );
 }

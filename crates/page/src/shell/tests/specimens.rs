@@ -110,7 +110,7 @@ fn a_whole_run_opens_from_its_file_and_its_link() {
     {
         let main = model.run().branches.get(0).unwrap();
         assert_eq!(main.queue.print(), ["SET city Rome", "add S7"]);
-        assert_eq!(model.run().stage.queue.print().last().unwrap(), "SET b \"x # y\"");
+        assert_eq!(model.run().commands.queue().print().last().unwrap(), "SET b \"x # y\"");
         let typed = Vec::from_iter(model.run().listing().list().filter_map(|listed| listed.text()));
         assert!(
             typed.contains(&"crash s4, s5".into()) && typed.contains(&"set owner ada".into()),

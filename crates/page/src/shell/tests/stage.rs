@@ -51,7 +51,8 @@ fn await_reply(model: &mut Model, expected: &str) -> f64 {
 
 pub(super) fn press_offer(model: &mut Model, label: &str) {
     model.with_run(|run, role, cx| transcript::sync(run, role, cx, false));
-    let offers = model.run().transcript.items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
+    let offers =
+        model.run().commands.transcript().items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
     let (_, msg) = { offers }.find(|(text, _)| text == label).expect(label);
     update(model, msg);
 }
@@ -104,9 +105,9 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
         let before = statements(&model);
         enter(&mut model, line);
         assert_eq!((&*model.place.screen.field.input, statements(&model)), (line, before));
-        assert_eq!(model.run().stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+        assert_eq!(model.run().commands.mistake().unwrap().offer.as_deref(), Some(offer));
         update(&mut model, Command::Offered(offer.into()));
-        assert_eq!((&*model.place.screen.field.input, &model.run().stage.mistake), ("", &None));
+        assert_eq!((&*model.place.screen.field.input, model.run().commands.mistake()), ("", None));
         assert!(replies(&model)[0].starts_with(offer));
     }
 }
@@ -115,11 +116,11 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
 fn help_opens_on_the_stage_and_escape_closes_it() {
     let mut model = settled();
     enter(&mut model, "help");
-    assert_eq!(model.run().stage.help, Some(Help::Overview));
+    assert_eq!(model.run().commands.help(), Some(&Help::Overview));
     enter(&mut model, "help HSET");
-    assert!(matches!(&model.run().stage.help, Some(Help::Topic(text)) if text.contains("HSET")));
+    assert!(matches!(model.run().commands.help(), Some(Help::Topic(text)) if text.contains("HSET")));
     update(&mut model, Action::Escape);
-    assert_eq!(model.run().stage.help, None);
+    assert_eq!(model.run().commands.help(), None);
 }
 
 #[test]
@@ -149,12 +150,13 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
     for (seconds_before_healing, remark) in [(0, ""), (40, " The client only timed out.")] {
         let mut model = settled();
         update(&mut model, Command::Button(Button::Split));
-        while queue::other_target(&model.run().stage, &model.run().timeline.frame().cluster).is_none() {
+        while queue::other_target(&model.run().commands, &model.run().timeline.frame().cluster).is_none() {
             watch(&mut model, 1);
         }
         update(&mut model, QueueAction::Target(ServerId(1)));
         enter(&mut model, "SET x 2");
-        let other = queue::other_target(&model.run().stage, &model.run().timeline.frame().cluster).unwrap();
+        let other =
+            queue::other_target(&model.run().commands, &model.run().timeline.frame().cluster).unwrap();
         update(&mut model, QueueAction::Target(other));
         enter(&mut model, "SET x 3");
         await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
@@ -167,7 +169,8 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
         await_reply(&mut model, "GET x → 3");
         press_offer(&mut model, "Send again");
         model.with_run(|run, role, cx| transcript::sync(run, role, cx, false));
-        let mut offers = model.run().transcript.items.iter().filter_map(|it| it.answer()?.offer.as_ref());
+        let mut offers =
+            model.run().commands.transcript().items.iter().filter_map(|it| it.answer()?.offer.as_ref());
         assert!(offers.all(|(label, _)| label != "Send again"), "a second press would write twice");
         await_reply(&mut model, "SET x 2 → OK. Saved. [GET x]");
         assert_eq!(replies(&model)[1], "GET x → 3", "the failure is no longer news");
@@ -333,10 +336,10 @@ fn the_second_write_in_a_split_is_saved_by_the_larger_side_at_any_pace() {
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
     update(&mut model, Command::Button(Button::Split));
-    while queue::other_target(&model.run().stage, &model.run().timeline.frame().cluster).is_none() {
+    while queue::other_target(&model.run().commands, &model.run().timeline.frame().cluster).is_none() {
         watch(&mut model, 1);
     }
-    let new_leader = queue::target(&model.run().stage, &model.run().timeline.frame().cluster).unwrap();
+    let new_leader = queue::target(&model.run().commands, &model.run().timeline.frame().cluster).unwrap();
     for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
         update(&mut model, QueueAction::Target(leader));
         update(&mut model, Command::Button(Button::Write));

@@ -256,7 +256,7 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
     }
     let prepared = (place(&model), statements(&model));
     update(&mut model, Command::Offered("kill S1\nSET y 2".into()));
-    assert!(model.page().layout().narrator.is_none() && !model.run().stage.queue.is_empty());
+    assert!(model.page().layout().narrator.is_none() && !model.run().commands.queue().is_empty());
     model.visitor.saved_runs.all.push(SavedRunInfo {
         name: model.run().name.clone(),
         size: 1,
@@ -279,7 +279,7 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
             update(&mut model, way_back.clone());
             model.page().layout().narrator.is_some()
         });
-        assert!(has_returned && model.run().stage.queue.is_empty(), "{way_back:?}");
+        assert!(has_returned && model.run().commands.queue().is_empty(), "{way_back:?}");
         assert_eq!((place(&model), statements(&model)), prepared, "{way_back:?}");
     }
 }

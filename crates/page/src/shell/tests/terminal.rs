@@ -18,7 +18,7 @@ use crate::story::Action as Button;
 pub(super) fn five_servers() -> Model {
     let mut model = paused_cluster(5, true);
     enter(&mut model, "clear");
-    model.run_mut().transcript.unspoken.clear();
+    model.run_mut().commands.take_unspoken();
     model
 }
 
@@ -42,7 +42,7 @@ fn print(item: &Item) -> String {
 }
 
 pub(super) fn items(model: &Model) -> Vec<String> {
-    model.run().transcript.items.iter().map(|item| print(item)).collect()
+    model.run().commands.transcript().items.iter().map(|item| print(item)).collect()
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
         "S2 was elected leader of term 2.",
     ];
     assert_eq!(items(&model), expected);
-    let crash = model.run().transcript.items[0].moment.unwrap();
+    let crash = model.run().commands.transcript().items[0].moment.unwrap();
     update(&mut model, SeekAction::GoTo(crash));
     assert_eq!(model.run().timeline.now(), Time(60_000));
     assert_eq!(items(&model), ["You crashed S1.", "timeout S2", "SET a 1"]);
@@ -97,7 +97,7 @@ fn a_storm_of_elections_is_one_line() {
 fn pointing_at_a_write_marks_its_copies_and_not_its_rivals() {
     let mut model = five_servers();
     enter_all(&mut model, &["partition S1 S2 | S3 S4 S5", "SET a 1 @S1", "run 1s"]);
-    model.run_mut().hovered = model.run().transcript.items[1].event.map(Selection::Event);
+    model.run_mut().hovered = model.run().commands.transcript().items[1].event.map(Selection::Event);
     let mut marked = highlight::highlighted(&model.run_page());
     marked.retain(|selector| selector.contains("data-entry"));
     assert_eq!(marked, ["[data-entry=\"S1:2\"]", "[data-entry=\"S2:2\"]"]);
@@ -119,20 +119,20 @@ fn equal_requests_keep_their_own_answers_also_after_a_reload() {
         items,
         Vec::from_iter((1..=40).map(|n| format!("c1: INCR n Result: {n}. Saved. #{} at S1", n + 1)))
     );
-    assert_eq!(reloaded.run().transcript.unspoken, [""; 0]);
+    assert_eq!(reloaded.run().commands.transcript().unspoken, [""; 0]);
 }
 
 #[test]
 fn each_answer_is_spoken_once_and_so_is_a_stuck_write() {
     let mut model = five_servers();
     enter_all(&mut model, &["SET a 1", "SET a 1", "play"]);
-    model.run_mut().transcript.unspoken.clear();
+    model.run_mut().commands.take_unspoken();
     watch(&mut model, 12);
     enter_all(&mut model, &["kill S3 S4 S5", "SET b 2 @S1"]);
     watch(&mut model, 5);
     let stuck = "SET b 2 @S1: No answer yet. S1 hears from too few servers.";
     assert_eq!(
-        model.run().transcript.unspoken,
+        model.run().commands.transcript().unspoken,
         ["SET a 1: OK. Saved.", "SET a 1: OK. Saved.", "kill S3 S4 S5: Done.", stuck]
     );
 }
@@ -159,9 +159,9 @@ fn a_skip_without_an_answer_stops_after_the_timeout_and_says_why() {
 fn an_idle_cluster_describes_no_answer_again() {
     let mut model = five_servers();
     enter_all(&mut model, &["SET a 1", "", "play"]);
-    let before = model.run().transcript.items.clone();
+    let before = model.run().commands.transcript().items.clone();
     watch(&mut model, 10);
-    assert!(Rc::ptr_eq(&before, &model.run().transcript.items));
+    assert!(Rc::ptr_eq(&before, &model.run().commands.transcript().items));
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
         enter_all(&mut model, &["remove S4", "run 300ms", "kill S2"]);
         let recorded = statements(&model);
         enter(&mut model, question);
-        let table = &model.run().transcript.items.last().unwrap().answer().unwrap().table;
+        let table = &model.run().commands.transcript().items.last().unwrap().answer().unwrap().table;
         let rows = Vec::from_iter(table.iter().skip(1).map(|row| row.join(" ")));
         assert_eq!(
             rows,
@@ -180,7 +180,11 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
         );
         assert_eq!(statements(&model), recorded);
         update(&mut model, SeekAction::ToTime(Time(100_000)));
-        assert_eq!(model.run().transcript.items.last().unwrap().answer(), None, "it wasn't asked yet");
+        assert_eq!(
+            model.run().commands.transcript().items.last().unwrap().answer(),
+            None,
+            "it wasn't asked yet"
+        );
     }
 }
 
@@ -197,7 +201,10 @@ fn a_class_keeps_seeing_the_last_two_store_commands() {
     assert_eq!(list(&model), ["GET a", "SET b 2"]);
     assert_eq!(answers::describe_unlisted(&model.run_page()).as_deref(), Some("heal → Done."));
     enter(&mut model, "start S1");
-    assert!(model.run().stage.mistake.is_some() || list(&model)[0] == "start S1", "the refusal is shown");
+    assert!(
+        model.run().commands.mistake().is_some() || list(&model)[0] == "start S1",
+        "the refusal is shown"
+    );
     assert!(list(&model).ends_with(&["GET a".into(), "SET b 2".into()]));
     enter(&mut model, "GET b");
     enter(&mut model, "run 100ms");

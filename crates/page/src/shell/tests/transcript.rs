@@ -15,7 +15,7 @@ fn list_later(model: &Model) -> Vec<bool> {
 }
 
 fn first_answer(model: &Model) -> String {
-    model.run().transcript.items[0].answer().unwrap().to_line()
+    model.run().commands.transcript().items[0].answer().unwrap().to_line()
 }
 
 #[test]
@@ -25,7 +25,7 @@ fn seeking_back_hides_answers_and_marks_later_statements() {
     let asked = model.run().timeline.now();
     run_lines(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
     assert_eq!((first_answer(&model).as_str(), list_later(&model)), ("OK. Saved.", vec![false; 4]));
-    let end = model.run().transcript.items.clone();
+    let end = model.run().commands.transcript().items.clone();
 
     update(&mut model, SeekAction::ToTime(Time(asked.0 + 1_000)));
     assert_eq!(first_answer(&model), "No answer yet.");
@@ -34,7 +34,7 @@ fn seeking_back_hides_answers_and_marks_later_statements() {
     update(&mut model, SeekAction::ToTime(Time(asked.0 - 1)));
     assert_eq!(list_later(&model), [true; 4]);
     update(&mut model, SeekAction::Latest);
-    assert_eq!(model.run().transcript.items, end);
+    assert_eq!(model.run().commands.transcript().items, end);
 }
 
 #[test]

@@ -18,9 +18,9 @@ fn list_requests(model: &mut Model) -> Vec<String> {
 
 /// Presses the button that a refused paste offers, and returns its label.
 fn run_rest(model: &mut Model) -> String {
-    let (label, _) = model.run().stage.mistake.clone().unwrap().rest.unwrap();
+    let (label, _) = model.run().commands.mistake().cloned().unwrap().rest.unwrap();
     update(model, Command::RunRest);
-    assert_eq!((&*model.place.screen.field.input, &model.run().stage.mistake), ("", &None));
+    assert_eq!((&*model.place.screen.field.input, model.run().commands.mistake()), ("", None));
     label
 }
 
@@ -49,13 +49,13 @@ fn a_line_that_deletes_many_keys_offers_the_del_of_those_keys() {
         ("FLUSHDB", "DEL /app/a /app/b \"/app/c d\" other"),
     ] {
         enter(&mut model, line);
-        assert_eq!(model.run().stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+        assert_eq!(model.run().commands.mistake().unwrap().offer.as_deref(), Some(offer));
     }
     paste(&mut model, &["SET n 1", "del n --prefix", "SET next 1"]);
     assert_eq!(run_rest(&mut model), "Run it with DEL");
     assert_eq!(list_requests(&mut model)[4..], ["SET n 1", "DEL n", "SET next 1"]);
     paste(&mut model, &["LPUSH jobs a", "del n --prefix"]);
-    assert!(model.run().stage.mistake.clone().unwrap().reason.contains("Line 2: Did you mean `DEL next`?"));
+    assert!(model.run().commands.mistake().unwrap().reason.contains("Line 2: Did you mean `DEL next`?"));
     assert_eq!(run_rest(&mut model), "Run the rest, with DEL");
     assert_eq!(list_requests(&mut model)[7..], ["DEL next"]);
 }
@@ -92,8 +92,8 @@ fn the_lines_that_depend_on_a_wrong_one_stay_for_editing() {
     ] {
         let mut model = paused_cluster(3, true);
         paste(&mut model, &["", "SET a 1", kept]);
-        let (label, _) = model.run().stage.mistake.clone().and_then(|it| it.rest).expect(kept);
-        assert!(!model.run().stage.mistake.clone().unwrap().reason.contains("`DEL a`"), "{kept}");
+        let (label, _) = model.run().commands.mistake().cloned().and_then(|it| it.rest).expect(kept);
+        assert!(!model.run().commands.mistake().unwrap().reason.contains("`DEL a`"), "{kept}");
         update(&mut model, Command::RunRest);
         assert_eq!((&*label, &*model.place.screen.field.input), ("Run the lines before line 3", kept));
         assert_eq!(list_requests(&mut model), ["SET a 1"], "{kept}");
@@ -113,7 +113,7 @@ fn what_the_store_lacks_is_named_and_never_offered_as_a_value() {
         ("SELECT 1", "one database"),
     ] {
         enter(&mut model, line);
-        let mistake = model.run().stage.mistake.clone().expect(line);
+        let mistake = model.run().commands.mistake().cloned().expect(line);
         assert!(mistake.offer.is_none() && mistake.reason.contains(reason), "{mistake:?}");
     }
 }
@@ -122,7 +122,7 @@ fn what_the_store_lacks_is_named_and_never_offered_as_a_value() {
 fn restarting_a_running_server_offers_both_steps() {
     let mut model = paused_cluster(3, true);
     enter(&mut model, "restart leader");
-    let offer = model.run().stage.mistake.clone().unwrap().offer.unwrap();
+    let offer = model.run().commands.mistake().cloned().unwrap().offer.unwrap();
     update(&mut model, Command::Offered(offer));
     assert_eq!(statements(&model)[1..], ["kill S1", "start S1"]);
 }
@@ -131,14 +131,18 @@ fn restarting_a_running_server_offers_both_steps() {
 fn all_unknown_lines_are_named_and_the_rest_is_offered() {
     let mut model = paused_cluster(3, true);
     paste(&mut model, &["SET a 1", "HINCRBY h f 1", "GET a => \"1\"", "redis-cli LLEN q", "redis-cli GET a"]);
-    let reason = model.run().stage.mistake.clone().unwrap().reason;
+    let reason = model.run().commands.mistake().cloned().unwrap().reason;
     let names = "lines 2 (`HINCRBY h f 1`), 3 (`GET a => \"1\"`) and 4 (`redis-cli LLEN q`). Line 2:";
     assert!(reason.contains(names), "{reason}");
     assert_eq!(statements(&model), ["timeout S1"]);
     assert_eq!(run_rest(&mut model), "Run the rest");
     assert_eq!(list_requests(&mut model), ["SET a 1", "GET a"]);
     paste(&mut model, &["SET b 1", "SET c 'open", "SET d 1"]);
-    assert_eq!(model.run().stage.mistake.clone().unwrap().rest, None, "the quote may have swallowed lines");
+    assert_eq!(
+        model.run().commands.mistake().cloned().unwrap().rest,
+        None,
+        "the quote may have swallowed lines"
+    );
 }
 
 #[test]
@@ -193,6 +197,6 @@ fn an_offer_names_a_server_that_fits_the_cluster() {
     ] {
         enter(&mut model, fault);
         enter(&mut model, line);
-        assert_eq!(model.run().stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+        assert_eq!(model.run().commands.mistake().unwrap().offer.as_deref(), Some(offer));
     }
 }

@@ -57,8 +57,15 @@ fn recover(model: &mut Model) {
     }
     for _ in 0..600 {
         watch(model, 1);
-        let is_waiting = !model.run().stage.queue.is_empty()
-            || model.run().transcript.items.iter().filter_map(|it| it.answer()).any(|it| it.is_pending);
+        let is_waiting = !model.run().commands.queue().is_empty()
+            || model
+                .run()
+                .commands
+                .transcript()
+                .items
+                .iter()
+                .filter_map(|it| it.answer())
+                .any(|it| it.is_pending);
         if !is_waiting && queue::settled_leader(&model.run().timeline.frame().cluster).is_some() {
             return;
         }
@@ -76,7 +83,8 @@ fn check_failures(model: &Model) -> bool {
     };
     let is_lost = latest("SET x ").is_some_and(|value| !values.contains(&value.into()));
     let is_outside = latest("add S").is_some_and(|id| !voters.contains(&ServerId(id)));
-    let shown = Vec::from_iter(model.run().transcript.items.iter().filter_map(|item| item.answer()));
+    let shown =
+        Vec::from_iter(model.run().commands.transcript().items.iter().filter_map(|item| item.answer()));
     let has_offer = shown.iter().any(|answer| answer.has_failed && answer.offer.is_some());
     assert!(has_offer || !(is_lost || is_outside), "{shown:?} after {all:?}");
     is_lost || is_outside

@@ -28,16 +28,17 @@ fn list_writes(model: &Model) -> Vec<String> {
 
 /// Returns the buttons *Cancel* and *Send now* of the waiting command at this position.
 fn find_buttons(model: &Model, nth: usize) -> [Action; 2] {
-    let answer = answers::of_waiting(model.run(), model.run().stage.queue.commands().nth(nth).unwrap());
+    let answer = answers::of_waiting(model.run(), model.run().commands.queue().commands().nth(nth).unwrap());
     [answer.offer.unwrap().1, answer.send_now.unwrap()]
 }
 
 fn last_sentence(model: &Model) -> String {
-    let mut sentences = model.run().transcript.items.iter().filter_map(|item| match &item.content {
-        Content::Sentence(text) => Some(text.clone()),
-        Content::Output(line) => Some(line.to_string()),
-        Content::Command(_) => None,
-    });
+    let mut sentences =
+        model.run().commands.transcript().items.iter().filter_map(|item| match &item.content {
+            Content::Sentence(text) => Some(text.clone()),
+            Content::Output(line) => Some(line.to_string()),
+            Content::Command(_) => None,
+        });
     sentences.next_back().unwrap()
 }
 
@@ -81,7 +82,7 @@ proptest! {
         let (mut undone, mut done) = (Vec::new(), Vec::new());
         for (kind, number) in moves {
             let before = expected.clone();
-            let waiting = model.run().stage.queue.len();
+            let waiting = model.run().commands.queue().len();
             match kind {
                 0..=2 => {
                     let lines = Vec::from_iter((0..=kind).map(|nth| format!("SET k {}", (number + u64::from(nth)) % 3)));
@@ -141,11 +142,11 @@ fn cancel_and_send_now_act_on_the_command_beside_them() {
     let mut sent = super::commands::copy(&model);
     let [cancel, _] = find_buttons(&model, 0);
     update(&mut model, cancel);
-    assert_eq!(model.run().stage.queue.print(), ["SET door shut", "SET door open"]);
+    assert_eq!(model.run().commands.queue().print(), ["SET door shut", "SET door open"]);
     let [_, send_now] = find_buttons(&sent, 2);
     update(&mut sent, SeekAction::ToTime(Time(30_000)));
     update(&mut sent, send_now);
-    assert_eq!(sent.run().stage.queue.print(), ["SET door open", "SET door shut"]);
+    assert_eq!(sent.run().commands.queue().print(), ["SET door open", "SET door shut"]);
     assert!(sent.run().branches.all.is_empty());
 }
 
@@ -168,7 +169,7 @@ fn a_paste_counts_its_waiting_lines_and_is_summed_up_after_the_last() {
     assert_eq!(last_sentence(&model), "Of the pasted lines, 1 has run, and 2 wait.");
     enter(&mut model, "");
     assert_eq!(last_sentence(&model), "3 lines were run.");
-    assert!(matches!(model.run().transcript.items.last().unwrap().content, Content::Output(_)));
+    assert!(matches!(model.run().commands.transcript().items.last().unwrap().content, Content::Output(_)));
 }
 
 #[test]
@@ -210,7 +211,7 @@ fn a_write_that_may_yet_be_saved_can_be_skipped_to_while_presenting() {
 fn a_typed_setting_without_its_equals_sign_is_questioned() {
     let mut model = paused_cluster(3, true);
     enter(&mut model, "set prevote on");
-    let question = model.run().stage.mistake.clone().unwrap();
+    let question = model.run().commands.mistake().cloned().unwrap();
     assert_eq!(
         [question.offer.unwrap(), question.alternative.unwrap()],
         ["set prevote=on", "SET \"prevote\" on"]
@@ -218,7 +219,7 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
     update(&mut model, Command::Offered("SET \"prevote\" on".into()));
     enter_all(&mut model, &["set prevote maybe", "set colour on", "SET prevote \"off\""]);
     paste(&mut model, &["set timers off"]);
-    assert!(model.run().stage.mistake.is_some());
+    assert!(model.run().commands.mistake().is_some());
     enter(&mut model, "run 1s");
     assert_eq!(list_writes(&model).len(), 4);
 }
@@ -228,9 +229,9 @@ fn a_command_that_is_entered_after_the_playhead_comes_later_and_a_fork_strikes_i
     let mut model = paused_cluster(3, true);
     let before = model.run().timeline.now();
     enter_all(&mut model, &["run 5ms", "kill S1 S2", "SET waiting yes", "add S4", "run 500ms"]);
-    assert_eq!(model.run().stage.queue.len(), 2);
+    assert_eq!(model.run().commands.queue().len(), 2);
     let list = |model: &Model, is_wanted: fn(&Item) -> bool| {
-        let items = model.run().transcript.items.iter().filter(|item| is_wanted(item));
+        let items = model.run().commands.transcript().items.iter().filter(|item| is_wanted(item));
         Vec::from_iter(items.filter_map(|item| match &item.content {
             Content::Command(answer) => Some((answer.command.clone(), answer.offer.is_some())),
             Content::Sentence(_) | Content::Output(_) => None,
@@ -242,7 +243,7 @@ fn a_command_that_is_entered_after_the_playhead_comes_later_and_a_fork_strikes_i
     update(&mut model, SeekAction::ToTime(before));
     assert_eq!(list(&model, |item| item.is_later), expected);
     assert!(answers::latest(&model.run_page()).iter().all(|answer| !answer.is_pending));
-    assert!(model.run().stage.waiting_servers(&model.run().timeline).is_empty());
+    assert!(model.run().commands.waiting_servers(&model.run().timeline).is_empty());
 
     enter(&mut model, "kill S3");
     assert_eq!(list(&model, |item| item.is_undone), expected);

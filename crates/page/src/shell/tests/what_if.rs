@@ -168,7 +168,7 @@ fn locks_disable_the_new_controls_and_offers() {
     assert_eq!(model.place.screen.notice, None);
     enter(&mut model, "given S2 log=1,1");
     send(&mut model, Action::Tool(ToolAction::EditLogs));
-    assert!(model.run().stage.log_editor.is_none() && model.run().timeline.now() > Time(0));
+    assert!(model.run().log_editor.is_none() && model.run().timeline.now() > Time(0));
     model.visitor.locks = model.visitor.locks.with(Lock::Faults);
     assert_eq!(network::separable_servers(&model.run_page()), []);
 }
@@ -223,10 +223,7 @@ fn logs_that_cannot_begin_stay_in_the_editor() {
         send(&mut model, Action::Tool(ToolAction::EditLogs));
         send(&mut model, Action::LogEditor(LogEditorAction::Type(typed.into())));
         send(&mut model, Action::LogEditor(LogEditorAction::Start));
-        assert!(
-            model.run().stage.log_editor.as_ref().is_some_and(|editor| editor.error.is_some()),
-            "{typed}"
-        );
+        assert!(model.run().log_editor.as_ref().is_some_and(|editor| editor.error().is_some()), "{typed}");
     }
 }
 
@@ -236,7 +233,7 @@ fn start_edited(model: &mut Model, edits: &[LogEditorAction]) {
     for edit in edits.iter().chain([&LogEditorAction::Start]) {
         send(model, Action::LogEditor(edit.clone()));
     }
-    assert_eq!(model.run().stage.log_editor, None);
+    assert_eq!(model.run().log_editor, None);
 }
 
 #[test]
@@ -392,7 +389,7 @@ fn the_console_corrects_what_the_stage_corrects() {
     let mut model = new_model();
     for line in ["x = 1", "loss = 10%", "SET name Sam Lee", "kil S1"] {
         enter(&mut model, line);
-        let offer = model.run().stage.mistake.clone().unwrap().offer.unwrap();
+        let offer = model.run().commands.mistake().cloned().unwrap().offer.unwrap();
         run_command_line(&mut model, line);
         assert!(console_lines(&model).last().unwrap().starts_with(&format!("Did you mean `{offer}`?")));
     }

@@ -93,7 +93,11 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
         && !run.timeline.tracks_real_time();
     let Moment { at, after } = run.timeline.moment();
     Bookmark {
-        typed: if bookmark.typed.is_empty() { run.stage.print_postponed() } else { bookmark.typed.clone() },
+        typed: if bookmark.typed.is_empty() {
+            run.commands.print_postponed()
+        } else {
+            bookmark.typed.clone()
+        },
         run_name: run.name.clone(),
         run: has_run.then(|| saved_run::write(run)),
         is_saved: has_run && autosave::needs_saving(page),
@@ -105,7 +109,7 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
             after,
             latest: run.timeline.latest(),
         }),
-        has_only_auto_write: run.guide.has_only_auto_write,
+        has_only_auto_write: run.guide.has_only_auto_write(),
         script: run.script.as_deref().map(write_script),
         step: page.lesson().map(|open| lessons::bookmark::write(open, run)),
         comparison: page.comparison_shown().map(compare::bookmark::write),
@@ -176,7 +180,7 @@ fn write_view(page: &RunPage) -> ViewBookmark {
     ViewBookmark {
         tool: page.screen.tool().map(|tool| tool.id().into()),
         inside: page.run.inside.server(),
-        edited_logs: page.run.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
+        edited_logs: page.run.log_editor.as_ref().map(|editor| editor.text().into()),
         guesses_first: page.run.inside.guesses_first(),
         has_history: page.screen.open.has(Pane::History),
         has_chart: page.screen.open.has(Pane::Chart),
@@ -269,7 +273,7 @@ fn restore_run(run: &mut Run, role: &mut Role, cx: &mut Context, bookmark: &Book
     if notes::are_told(&cx.page(run, role)) {
         notes::show_as_story(run, role, cx);
     }
-    run.guide.has_only_auto_write = bookmark.has_only_auto_write;
+    run.guide.restore_auto_write(bookmark.has_only_auto_write);
     run.script = bookmark.script.clone().map(|script| {
         let lines_run = script.done.min(script.lines.len());
         let cases = script.cases.filter(|(names, _, open)| *open < names.len());
@@ -383,7 +387,9 @@ fn restore_view(run: &mut Run, role: &Role, cx: &mut Context, view: &ViewBookmar
 
 fn restore_tools(run: &mut Run, cx: &mut Context, view: &ViewBookmark) {
     match Tool::ALL.into_iter().find(|tool| Some(tool.id()) == view.tool.as_deref()) {
-        Some(Tool::Editor) => log_editor::reopen(run, cx, view.edited_logs.clone()),
+        Some(Tool::Editor) => {
+            log_editor::reopen(&mut run.log_editor, &run.timeline, cx.screen, view.edited_logs.clone())
+        }
         Some(tool) => cx.screen.open_tool(tool),
         None => cx.screen.close_tool(),
     }

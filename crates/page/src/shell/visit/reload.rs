@@ -47,8 +47,7 @@ pub fn write(page: &Page) -> Option<String> {
         .find_results()
         .map(|it| result_codes::store(it, marking.results().is_some()))
         .unwrap_or_default();
-    let has_only_watched =
-        page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty();
+    let has_only_watched = page.run().is_some_and(|run| run.guide.is_idle()) && page.visit.left.is_empty();
     if !page.surface.uses_storage() || has_only_watched && course.attempts().is_empty() && marks.is_empty() {
         return None;
     }

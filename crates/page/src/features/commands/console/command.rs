@@ -12,7 +12,7 @@ use crate::features::commands::console::command::time::Rest;
 use crate::features::commands::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::features::commands::console::{mistakes, pasting};
 use crate::features::commands::named_clients::mentions;
-use crate::features::commands::state::{Help, Mistake, Stage};
+use crate::features::commands::state::{Commands, Help, Mistake};
 use crate::features::commands::{self, EnteredLine, Manner, queue};
 use crate::features::lessons;
 use crate::features::lessons::requests;
@@ -34,7 +34,7 @@ use crate::script::parse::parse_lines;
 use crate::script::{self, Error, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
-use crate::timeline::last_statement::LastStatement;
+use crate::timeline::Timeline;
 use crate::words::language::phrase;
 
 /// Where a line of text comes from, which decides how it is run.
@@ -124,10 +124,10 @@ fn run_script_line(
     };
     if !entrance.is_terminal {
         if let [Line::Help(topic)] = &lines[..] {
-            return open_help(&mut run.stage, cx.screen, topic.as_deref());
+            return open_help(&mut run.commands, cx.screen, topic.as_deref());
         }
         if let Some(mistake) = mistakes::of_restart(cluster, text) {
-            run.last_statement.refused = Some(mistake.reason.clone());
+            run.commands.last_statement.refused = Some(mistake.reason.clone());
             return Err(mistake.into());
         }
     }
@@ -136,12 +136,12 @@ fn run_script_line(
     if entrance.is_terminal || entrance.manner == Manner::Exact || !commands::takes_turns(&statements) {
         let result = run_parsed(run, role, cx, text, spelling, lines, entrance);
         for remark in type_mistake.and_then(describe_correction).into_iter().chain(script::hint(text)) {
-            print_line(run, LineContent::Remark(remark));
+            run.print(LineContent::Remark(remark));
         }
         return result.map_err(Failure::Reported);
     }
     // A request that is under way may still change the type of a key.
-    if let Some(mistake) = type_mistake.filter(|_| !queue::has_open_request(&run.stage, cluster)) {
+    if let Some(mistake) = type_mistake.filter(|_| !queue::has_open_request(&run.commands, cluster)) {
         return Err(mistake.into());
     }
     let result = run_parsed(run, role, cx, text, spelling, lines, entrance);
@@ -157,9 +157,9 @@ pub(crate) fn list_statements(lines: &[Line]) -> Option<Vec<Statement>> {
         .collect()
 }
 
-fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) -> Result<(), Failure> {
+fn open_help(commands: &mut Commands, screen: &mut Screen, topic: Option<&str>) -> Result<(), Failure> {
     screen.open_tool(Tool::Commands);
-    stage.help = Some(match topic {
+    commands.help = Some(match topic {
         None => Help::Overview,
         Some(topic) if page_commands::is_page_topic(topic) => Help::Topic(page_commands::describe_page()),
         Some(topic) => Help::Topic(script::help(Some(topic)).map_err(|reason| Mistake::new(None, reason))?),
@@ -231,7 +231,7 @@ fn run_command(
     lines: Vec<Line>,
     Entrance { author, manner, .. }: Entrance,
 ) -> Result<(), String> {
-    let slot = run.find_end_of_output();
+    let slot = run.commands.find_end_of_output(&run.timeline);
     let mut prepared = Preparation::default();
     let mut done = None;
     for line in &lines {
@@ -263,7 +263,7 @@ fn run_command(
     };
     run.output_mut().add_command(slot, Unrecorded::of_text(author, text, reply));
     if let Done::Help(help) = done? {
-        print_line(run, LineContent::Help(help));
+        run.print(LineContent::Help(help));
     }
     Ok(())
 }
@@ -283,9 +283,9 @@ fn report_mistake(run: &mut Run, role: &Role, cx: &mut Context, text: &str, erro
         run.timeline.refuse(&message);
     }
     let reply = CommandReply::Mistake(Some(fault), message.clone());
-    run.list_command(Unrecorded::of_text(Author::Typed, text, reply));
+    run.commands.list_command(&run.timeline, Unrecorded::of_text(Author::Typed, text, reply));
     if let Some(name) = similar {
-        print_line(run, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
+        run.print(LineContent::Remark(phrase!("console.similar", name = name).to_string()));
     }
     message
 }
@@ -333,8 +333,7 @@ fn perform(
         run.timeline.finish_seek();
     }
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
-        run.last_statement =
-            LastStatement { asker: run.last_statement.asker, ..LastStatement::since(run.timeline.player()) };
+        run.commands.begin_line(&run.timeline);
     }
     let began = run.timeline.player().time_and_event_count();
     let rest = time::pass(run, role, cx, line);
@@ -349,9 +348,11 @@ fn perform(
             prepared.statements.push(statement.clone());
             Ok(Done::TimePassed)
         }
-        Line::Cluster(servers) => start_new_run(run, role, cx, resized_setup(run, *servers)),
-        Line::Seed(seed) => start_new_run(run, role, cx, Setup { seed: *seed, ..setup_for_new_run(run) }),
-        Line::Case(_) => start_new_run(run, role, cx, setup_for_new_run(run)),
+        Line::Cluster(servers) => start_new_run(run, role, cx, resized_setup(&run.timeline, *servers)),
+        Line::Seed(seed) => {
+            start_new_run(run, role, cx, Setup { seed: *seed, ..setup_for_new_run(&run.timeline) })
+        }
+        Line::Case(_) => start_new_run(run, role, cx, setup_for_new_run(&run.timeline)),
         Line::Given(given) => set_initial_state(run, role, cx, given.clone()),
         Line::Saved(_) => Err(phrase!("console.real_run").to_string()),
         Line::Help(topic) => help(topic.as_deref()).map(Done::Help),
@@ -368,7 +369,7 @@ fn admit(run: &mut Run, role: &Role, cx: &Context, line: &Line) -> Result<(), St
     }
     let resolved = cx.page(run, role).policy().resolve_line(line).map_err(Refusal::into_reason);
     match (resolved, line) {
-        (Err(why), Line::At { .. }) => Err(apply::refuse(run, why)),
+        (Err(why), Line::At { .. }) => Err(apply::refuse(&mut run.commands, &mut run.timeline, why)),
         (Err(why), _) => Err(why),
         (Ok(_), Line::Run(_) | Line::RunUntil { .. } | Line::At { .. }) if run.timeline.is_live() => {
             Err(phrase!("console.real_time").to_string())
@@ -377,17 +378,13 @@ fn admit(run: &mut Run, role: &Role, cx: &Context, line: &Line) -> Result<(), St
     }
 }
 
-pub(crate) fn print_line(run: &mut Run, line: LineContent) {
-    run.print(line);
-}
-
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
 /// is open, the other servers start with the logs that they have now.
 fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Given) -> Result<Done, String> {
     let present = starting_logs::read(&run.timeline.frame().cluster);
     let given = starting_logs::with_known_commands(given, &present);
     if run.timeline.now() > Time(0) && role.lesson().is_none() && run.script.is_none() {
-        let setup = starting_logs::setup(Some(run), &present, Some(given));
+        let setup = starting_logs::setup(Some(&run.timeline), &present, Some(given));
         let mut later = starting_logs::begin(setup, &present.table.down)?;
         later.name = cx.name_new_run(run);
         cx.screen.notice = Some(starting_logs::announce(&cx.page(run, role)));
@@ -397,7 +394,7 @@ fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Gi
         return Ok(Done::NewRun);
     }
     // The lines of a set-up arrive one at a time, so add this server's state to the states that earlier lines gave.
-    let mut setup = setup_for_new_run(run);
+    let mut setup = setup_for_new_run(&run.timeline);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
     let earlier = run.timeline.player().recording().acts.clone();
@@ -412,17 +409,17 @@ fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Gi
 
 /// Returns the set-up of a run with another number of servers. The initial states that were given to servers are dropped
 /// if time has passed in the run, or if the cluster shrinks.
-fn resized_setup(run: &Run, servers: u16) -> Setup {
-    let mut setup = setup_for_new_run(run);
-    if run.timeline.latest() > Time(0) || servers < setup.servers {
+fn resized_setup(timeline: &Timeline, servers: u16) -> Setup {
+    let mut setup = setup_for_new_run(timeline);
+    if timeline.latest() > Time(0) || servers < setup.servers {
         setup.given.clear();
     }
     Setup { servers, ..setup }
 }
 
 /// Returns the set-up from which a new run starts. That of real servers only fits their own run.
-fn setup_for_new_run(run: &Run) -> Setup {
-    let recording = run.timeline.player().recording();
+fn setup_for_new_run(timeline: &Timeline) -> Setup {
+    let recording = timeline.player().recording();
     if recording.is_real() {
         Setup { servers: recording.setup.servers, ..Setup::default() }
     } else {
@@ -446,9 +443,9 @@ fn start_new_run(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup)
 fn replace_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player, is_worth_keeping: bool) {
     let was_real = run.timeline.player().recording().is_real();
     let earlier_run = is_worth_keeping.then(|| autosave::copy_for_storage(run));
-    let dropped = run.stage.queue.describe_dropping();
+    let dropped = run.commands.queue.describe_dropping();
     branches::replace_run(run, role, cx, |run, role, cx| loading::begin_with(run, role, cx, player));
-    dropped.into_iter().for_each(|text| print_line(run, LineContent::Remark(text)));
+    dropped.into_iter().for_each(|text| run.print(LineContent::Remark(text)));
     if let Some(earlier_run) = earlier_run {
         cx.screen.notice = (cx.surface.uses_storage()).then(|| autosave::announce_set_aside(&run.name));
         cx.request(Request::SaveClosed(earlier_run));

@@ -7,17 +7,24 @@ use crate::features::commands::console::command::page_commands;
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::state::ConsoleState;
 use crate::features::commands::console::suggestions::Suggestions;
+use crate::features::commands::state::Commands;
 use crate::features::screen::go_to_command;
-use crate::model::activity::Role;
+use crate::model::activity::Activity;
 use crate::model::context::Context;
 use crate::model::msg::Effect;
-use crate::model::run::Run;
 use crate::script::{self, KnownNames};
 use crate::sim::cluster::Cluster;
+use crate::timeline::Timeline;
 use crate::words;
 
-/// Applies an edit to the command line.
-pub fn edit(run: &mut Run, role: &Role, cx: &mut Context, edit: Edit) {
+/// Applies an edit to the command line. While its run loads, it only takes text.
+pub fn edit(activity: &mut Activity, cx: &mut Context, edit: Edit) {
+    let Activity::Run(run, role) = activity else {
+        if let Edit::Type(text) | Edit::Draft(text) = edit {
+            Rc::make_mut(&mut cx.screen.field).type_in(text);
+        }
+        return;
+    };
     let cluster = &run.timeline.frame().cluster;
     let console = Rc::make_mut(&mut cx.screen.field);
     let history = &cx.visitor.input_history.lines;
@@ -41,16 +48,27 @@ pub fn edit(run: &mut Run, role: &Role, cx: &mut Context, edit: Edit) {
             update_suggestions(console, history, cluster);
             go_to_command(role, cx);
         }
-        Edit::Copy => copy(run, cx),
-        Edit::Clear => run.clear_transcript(),
+        Edit::Copy => copy(&mut run.commands, &run.timeline, cx),
+        Edit::Clear => run.commands.clear_transcript(&run.timeline),
     }
 }
 
 /// Copies the transcript to the clipboard, under a line that names the rules that are off.
-fn copy(run: &mut Run, cx: &mut Context) {
-    run.transcript.is_copied = true;
-    let mark = words::modified(run.timeline.frame().cluster.rules).map(|mark| format!("# {mark}\n"));
-    cx.effects.push(Effect::Copy(mark.unwrap_or_default() + &run.transcript.to_text()));
+fn copy(commands: &mut Commands, timeline: &Timeline, cx: &mut Context) {
+    commands.transcript.is_copied = true;
+    let mark = words::modified(timeline.frame().cluster.rules).map(|mark| format!("# {mark}\n"));
+    cx.effects.push(Effect::Copy(mark.unwrap_or_default() + &commands.transcript.to_text()));
+}
+
+/// Returns whether a line of the console can begin with these letters.
+pub(crate) fn is_command_prefix(cluster: &Cluster, letters: &str) -> bool {
+    let letters = letters.to_lowercase();
+    let begins = |word: &str| word.to_lowercase().starts_with(&letters);
+    let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
+    is_client
+        || script::synonyms().any(begins)
+        || page_commands::completions("", cluster).iter().any(|word| begins(word))
+        || script::complete("", &KnownNames::of(cluster)).words.iter().any(|word| begins(word))
 }
 
 /// Recomputes the suggestions for the current input.

@@ -7,14 +7,13 @@ use std::rc::Rc;
 
 use crate::features::branches::state::StepScope;
 use crate::features::branches::undo;
-use crate::features::commands::console::command::{
-    self, Entrance, Failure, expects_refusal, page_commands, print_line,
-};
+use crate::features::commands::console::command::{self, Entrance, Failure, expects_refusal, page_commands};
 use crate::features::commands::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::features::commands::console::mistakes;
 use crate::features::commands::console::pasting::checkpoint::Checkpoint;
 use crate::features::commands::console::pasting::plan::Plan;
 use crate::features::commands::queue;
+use crate::features::commands::state::Commands;
 use crate::features::commands::state::{Mistake, PasteProgress, PlannedLine, PostponedLines, RunnableLines};
 use crate::model::activity::Role;
 use crate::model::context::{Context, Request};
@@ -24,6 +23,7 @@ use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
 use crate::script::{Error, Line};
 use crate::store::text::cut;
+use crate::timeline::Timeline;
 use crate::words::join_sentences;
 use crate::words::language::{Slot, phrase};
 
@@ -34,7 +34,7 @@ const MAX_LINE_LETTERS: usize = 32;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entrance: Entrance) {
     let text = text.trim_end();
-    (run.stage.help, run.stage.mistake) = (None, None);
+    (run.commands.help, run.commands.mistake) = (None, None);
     Rc::make_mut(&mut cx.screen.field).take_input();
     let paste = paste::read_all(command::without_slash(text));
     let answers = paste.answers;
@@ -44,21 +44,21 @@ pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entranc
         let line = paste.lines.first().map_or("", |line| &line.text);
         let spelling = if text.contains(';') { line } else { text };
         if let Err(Failure::Mistake(mistake)) = command::run_line(run, role, cx, line, spelling, entrance) {
-            keep(run, cx, text.into(), *mistake);
+            keep(&mut run.commands, cx, text.into(), *mistake);
         }
         return;
     }
     let plan = Plan::of(run, text, paste);
     match &plan.problems[..] {
         [] => run_text(run, role, cx, text, &plan.lines, answers, entrance),
-        [problem] if is_one_line => keep(run, cx, text.into(), problem.clone().into()),
+        [problem] if is_one_line => keep(&mut run.commands, cx, text.into(), problem.clone().into()),
         _ => refuse_plan(run, cx, text, plan),
     }
 }
 
-/// Runs the lines that the stage's mistake offers in place of the text on the command line.
+/// Runs the lines that the field's mistake offers in place of the text on the command line.
 pub(crate) fn run_rest(run: &mut Run, role: &mut Role, cx: &mut Context, entrance: Entrance) {
-    let Some((_, rest)) = run.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
+    let Some((_, rest)) = run.commands.mistake.take().and_then(|mistake| mistake.rest) else { return };
     // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
     let text = cx.screen.field.input.clone();
     Rc::make_mut(&mut cx.screen.field).take_input();
@@ -69,8 +69,8 @@ pub(crate) fn run_rest(run: &mut Run, role: &mut Role, cx: &mut Context, entranc
         let kept =
             Vec::from_iter(cx.screen.field.input.lines().chain(text.lines().skip(first - 1))).join("\n");
         let remark = || Mistake::new(None, phrase!("paste.kept", n = first).to_string());
-        let mistake = run.stage.mistake.take().unwrap_or_else(remark);
-        keep(run, cx, kept, mistake);
+        let mistake = run.commands.mistake.take().unwrap_or_else(remark);
+        keep(&mut run.commands, cx, kept, mistake);
     }
 }
 
@@ -89,7 +89,7 @@ pub(crate) fn parse_after_queue(run: &Run, text: &str) -> Result<Vec<Line>, Erro
     command::parse(cluster, text).or_else(|error| {
         let lines = crate::script::parse_typed(text)?;
         let mut names = command::known_names(cluster);
-        for change in run.stage.queue.statements().filter(|it| queue::is_change(it)) {
+        for change in run.commands.queue.statements().filter(|it| queue::is_change(it)) {
             names.learn(&Line::Act(change.clone()));
         }
         for line in &lines {
@@ -111,13 +111,13 @@ impl From<Problem> for Mistake {
 }
 
 /// Refuses a text because of one line.
-fn refuse(run: &mut Run, cx: &mut Context, text: &str, problem: Problem) {
+fn refuse(commands: &mut Commands, cx: &mut Context, text: &str, problem: Problem) {
     // An offer's button replaces the whole text, so a correction of only a part is given in words.
     let mistake = match text.contains('\n') || text.trim_end_matches(';').contains(';') {
         true => Mistake::new(None, describe_problems(text, &[problem])),
         false => problem.into(),
     };
-    keep(run, cx, text.into(), mistake);
+    keep(commands, cx, text.into(), mistake);
 }
 
 /// Refuses a text because of all its wrong lines, and offers what can be run of it.
@@ -134,7 +134,7 @@ fn refuse_plan(run: &mut Run, cx: &mut Context, text: &str, plan: Plan) {
         }
         None => plan.into_offer(),
     };
-    keep(run, cx, text.into(), Mistake { rest, ..Mistake::new(None, reason) });
+    keep(&mut run.commands, cx, text.into(), Mistake { rest, ..Mistake::new(None, reason) });
 }
 
 /// Lists the suggestion for each wrong line; `None` if there is only one, which its cause has named.
@@ -172,9 +172,9 @@ fn describe_problems(text: &str, problems: &[Problem]) -> String {
 }
 
 /// Puts a text back on the command line, and shows the mistake under it.
-fn keep(run: &mut Run, cx: &mut Context, text: String, mistake: Mistake) {
+fn keep(commands: &mut Commands, cx: &mut Context, text: String, mistake: Mistake) {
     Rc::make_mut(&mut cx.screen.field).type_in(text);
-    run.stage.mistake = Some(mistake);
+    commands.mistake = Some(mistake);
     cx.effects.push(Effect::FillLine);
 }
 
@@ -196,14 +196,14 @@ fn run_text(
     match run_lines(run, role, cx, lines, progress, entrance) {
         Ok(()) => {}
         Err((index, Failure::Reported(cause))) if !is_statement(&lines[index].text) => {
-            stop(run, cx, &lines[index..], row_count, &cause)
+            stop(&mut run.commands, &run.timeline, cx, &lines[index..], row_count, &cause)
         }
         Err((index, failure)) => {
             checkpoint.restore(run, role, cx);
             let Mistake { offer, reason, .. } = failure.into();
             let offers = Vec::from_iter(offer);
             refuse(
-                run,
+                &mut run.commands,
                 cx,
                 text,
                 Problem { number: lines[index].number, reason, offers, ..Problem::default() },
@@ -218,7 +218,7 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance:
     if run.timeline.seek_goal().is_some() {
         return;
     }
-    let mut texts = std::mem::take(&mut run.stage.postponed);
+    let mut texts = std::mem::take(&mut run.commands.postponed);
     let mut mistake = None;
     if texts.first().is_some_and(|first| first.at != run.timeline.now()) {
         mistake = Some(Mistake::new(None, phrase!("paste.interrupted").to_string()));
@@ -229,20 +229,25 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance:
         if let Err((index, failure)) = run_lines(run, role, cx, &next.lines, next.progress.clone(), entrance)
         {
             next.lines.drain(..index);
-            let reason =
-                report_stop(run, &next.lines, next.progress.row_count, &Mistake::from(failure).reason);
+            let reason = report_stop(
+                &mut run.commands,
+                &run.timeline,
+                &next.lines,
+                next.progress.row_count,
+                &Mistake::from(failure).reason,
+            );
             mistake = Some(Mistake::new(None, reason));
             texts.insert(0, Rc::new(next));
         }
     }
     if let Some(mistake) = mistake {
-        run.stage.postponed = texts;
-        let text = [run.stage.print_postponed(), cx.screen.field.input.clone()].join(
+        run.commands.postponed = texts;
+        let text = [run.commands.print_postponed(), cx.screen.field.input.clone()].join(
             "
 ",
         );
-        run.stage.postponed.clear();
-        keep(run, cx, text.trim_end().into(), mistake);
+        run.commands.postponed.clear();
+        keep(&mut run.commands, cx, text.trim_end().into(), mistake);
     }
 }
 
@@ -261,26 +266,26 @@ fn run_lines(
         if let Some(at) = run.timeline.seek_goal().filter(|_| run.timeline.is_seeking_far()) {
             let step_scope = if index == 0 { StepScope::Empty } else { run.step_scope };
             let rest = PostponedLines { lines: lines[index..].into(), at, progress, step_scope };
-            run.stage.postponed.push(Rc::new(rest));
+            run.commands.postponed.push(Rc::new(rest));
             return Ok(());
         }
         if has_undo {
             undo::end_step(run);
         }
-        let first_id = run.stage.queue.next_id();
+        let first_id = run.commands.queue.next_id();
         let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));
         run_planned_line(run, role, cx, line, is_expected, entrance).map_err(|failure| (index, failure))?;
         // After another branch or run was opened, the ids begin again.
-        let next_id = run.stage.queue.next_id();
+        let next_id = run.commands.queue.next_id();
         progress.last_ids.truncate(progress.last_ids.partition_point(|id| *id < next_id));
         progress.last_ids.extend((first_id..next_id).next_back());
     }
     let PasteProgress { command_count, answers, last_ids, .. } = progress;
-    if command_count != 1 && !run.stage.queue.add_paste(command_count, &last_ids) {
-        print_line(run, LineContent::Remark(phrase!("console.ran", n = command_count).to_string()));
+    if command_count != 1 && !run.commands.queue.add_paste(command_count, &last_ids) {
+        run.print(LineContent::Remark(phrase!("console.ran", n = command_count).to_string()));
     }
     if answers > 0 {
-        print_line(run, LineContent::Remark(phrase!("paste.skipped", n = answers).to_string()));
+        run.print(LineContent::Remark(phrase!("paste.skipped", n = answers).to_string()));
     }
     Ok(())
 }
@@ -296,14 +301,17 @@ fn run_planned_line(
 ) -> Result<(), Failure> {
     cx.request(Request::Remember(line.text.clone()));
     if let Some(note) = &line.note {
-        run.list_command(Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())));
+        run.commands.list_command(
+            &run.timeline,
+            Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())),
+        );
         return Ok(());
     }
     if let Some(mistake) = find_unknown_name(run, &line.text) {
         return Err(mistake.into());
     }
     let result = command::run_line(run, role, cx, &line.text, &line.text, entrance);
-    if expects_refusal && run.last_statement.refused.is_some() { Ok(()) } else { result }
+    if expects_refusal && run.commands.last_statement.refused.is_some() { Ok(()) } else { result }
 }
 
 fn is_statement(text: &str) -> bool {
@@ -312,14 +320,27 @@ fn is_statement(text: &str) -> bool {
 }
 
 /// Reports that the first of the lines that are `left` has failed, in a text of `all` lines, and puts them back in the field.
-fn stop(run: &mut Run, cx: &mut Context, left: &[PlannedLine], all: usize, cause: &str) {
-    let reason = report_stop(run, left, all, cause);
+fn stop(
+    commands: &mut Commands,
+    timeline: &Timeline,
+    cx: &mut Context,
+    left: &[PlannedLine],
+    all: usize,
+    cause: &str,
+) {
+    let reason = report_stop(commands, timeline, left, all, cause);
     let texts: Vec<&str> = left.iter().map(|line| line.text.as_str()).collect();
-    keep(run, cx, texts.join("\n"), Mistake::new(None, reason));
+    keep(commands, cx, texts.join("\n"), Mistake::new(None, reason));
 }
 
 /// Prints where a text has stopped, and returns that sentence with the cause.
-fn report_stop(run: &mut Run, left: &[PlannedLine], all: usize, cause: &str) -> String {
+fn report_stop(
+    commands: &mut Commands,
+    timeline: &Timeline,
+    left: &[PlannedLine],
+    all: usize,
+    cause: &str,
+) -> String {
     let rest = match left.len() - 1 {
         0 => phrase!("console.stopped.last"),
         1 => phrase!("console.stopped.one"),
@@ -327,6 +348,6 @@ fn report_stop(run: &mut Run, left: &[PlannedLine], all: usize, cause: &str) -> 
     };
     let place = phrase!("console.stopped", n = left[0].number, all = all, line = &left[0].text, rest = rest)
         .to_string();
-    print_line(run, LineContent::Error(place.clone()));
+    commands.print(timeline, LineContent::Error(place.clone()));
     join_sentences([place, cause.into()])
 }

@@ -4,16 +4,17 @@ use crate::facts::{self, Expiry};
 use crate::features::commands::answers;
 use crate::features::commands::console::issued::{Listed, MAX_LISTED_WAITING, Rank, Source};
 use crate::features::commands::queue::state::Waiting;
+use crate::features::commands::state::Commands;
 use crate::features::commands::transcript::state::{Content, Item, ItemKey};
 use crate::features::story::notes;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::{ServerId, Time};
 use crate::recording::Author;
-use crate::recording::timeline::Timeline;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::effects;
+use crate::timeline::Timeline;
 use crate::timeline::last_statement::last_event_id;
 use crate::timeline::target::SeekTarget;
 use crate::words::language::{Phrase, phrase};
@@ -29,12 +30,14 @@ pub(super) fn list(page: &RunPage) -> Vec<Item> {
     for (position, item) in list_lines(page) {
         if !item.is_undone {
             let position = playhead.min(position);
-            items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, position)));
+            items.extend(
+                reached.into_iter().flat_map(|from| describe_interval(&page.run.timeline, from, position)),
+            );
             reached = reached.max(Some(position));
         }
         items.push(item);
     }
-    items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, playhead)));
+    items.extend(reached.into_iter().flat_map(|from| describe_interval(&page.run.timeline, from, playhead)));
     items.extend(count_waiting(page));
     items
 }
@@ -53,8 +56,8 @@ fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
     for line in lines.iter().rev() {
         queued.extend(line.queued_at.map(|at| (line.rank, locate(at), of_line(page, line))));
     }
-    let entered = page.run.stage.queue.entered(&page.run.timeline).len();
-    for (nth, waiting) in page.run.stage.queue.commands().enumerate().take(MAX_LISTED_WAITING) {
+    let entered = page.run.commands.queue.entered(&page.run.timeline).len();
+    for (nth, waiting) in page.run.commands.queue.commands().enumerate().take(MAX_LISTED_WAITING) {
         let item = match nth < entered {
             true => of_waiting(page.run, waiting),
             false if is_story => break,
@@ -72,22 +75,25 @@ fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
             merged.push((position, item));
         }
         let item = of_line(page, line);
-        merged.push(((line.at, item.event.unwrap_or_else(|| find_event_before(page.run, line))), item));
+        merged.push((
+            (line.at, item.event.unwrap_or_else(|| find_event_before(&page.run.commands, line))),
+            item,
+        ));
     }
     merged.extend(queued.map(|(_, position, item)| (position, item)));
     merged
 }
 
 /// Returns the latest event before a line that has no event of its own.
-fn find_event_before(run: &Run, line: &Listed) -> EventId {
-    let entries = run.output.entries();
+fn find_event_before(commands: &Commands, line: &Listed) -> EventId {
+    let entries = commands.output.entries();
     let entry = entries.iter().find(|entry| ItemKey::Printed(entry.id) == line.key);
     entry.map_or(EventId(0), |entry| entry.position.event)
 }
 
 /// Returns the items that count the waiting commands that aren't listed, and the lines of each paste.
 fn count_waiting(page: &RunPage) -> Vec<Item> {
-    let queue = &page.run.stage.queue;
+    let queue = &page.run.commands.queue;
     let mut items = Vec::new();
     let entered = queue.entered(&page.run.timeline);
     let last_id = entered.clone().next_back().map(|waiting| waiting.id);
@@ -110,7 +116,7 @@ pub(super) fn describe_again(page: &RunPage, key: ItemKey, lines: &[Listed]) -> 
         ItemKey::Recorded(_) | ItemKey::Printed(_) => {
             Some(of_line(page, lines.iter().find(|it| it.key == key)?))
         }
-        ItemKey::Waiting(id) => Some(of_waiting(page.run, page.run.stage.queue.get(id)?)),
+        ItemKey::Waiting(id) => Some(of_waiting(page.run, page.run.commands.queue.get(id)?)),
         ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
     }
 }
@@ -188,16 +194,16 @@ fn describe_press(statement: &Statement) -> Option<Phrase> {
 }
 
 /// Counts the elections that were won up to the playhead.
-pub(super) fn count_elections(run: &Run) -> usize {
-    let last = last_event_id(run.timeline.player());
-    let lanes = run.timeline.player().timeline().lanes.values();
+pub(super) fn count_elections(timeline: &Timeline) -> usize {
+    let last = last_event_id(timeline.player());
+    let lanes = timeline.player().timeline().lanes.values();
     lanes.map(|lane| lane.crowns.partition_point(|(event, _)| *event <= last)).sum()
 }
 
 /// Returns the items for what happened by itself after `from` and up to `to`, in the order of their events.
-fn describe_interval(run: &Run, from: Position, to: Position) -> Vec<Item> {
-    let elections = describe_elections(run.timeline.player().timeline(), from, to);
-    let mut items = Vec::from_iter(elections.into_iter().chain(describe_expiries(run, from, to)));
+fn describe_interval(timeline: &Timeline, from: Position, to: Position) -> Vec<Item> {
+    let elections = describe_elections(timeline, from, to);
+    let mut items = Vec::from_iter(elections.into_iter().chain(describe_expiries(timeline, from, to)));
     items.sort_by_key(
         |item| if let Some(SeekTarget::Event(event)) = item.moment { Some(event) } else { None },
     );
@@ -205,9 +211,9 @@ fn describe_interval(run: &Run, from: Position, to: Position) -> Vec<Item> {
 }
 
 /// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
-fn describe_expiries(run: &Run, from: Position, to: Position) -> Option<Item> {
-    let later = facts::recent_expiries(&run.timeline.frame().cluster)
-        .skip_while(|it| (it.at, EventId(it.event)) <= from);
+fn describe_expiries(timeline: &Timeline, from: Position, to: Position) -> Option<Item> {
+    let later =
+        facts::recent_expiries(&timeline.frame().cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
     let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
     let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
     let sentence = effects::describe_expiries(&expiries).to_string();
@@ -216,16 +222,17 @@ fn describe_expiries(run: &Run, from: Position, to: Position) -> Option<Item> {
 
 /// Returns one item for all elections that were won after `from` and up to `to`; `None` if none was.
 fn describe_elections(timeline: &Timeline, from: Position, to: Position) -> Option<Item> {
+    let lanes = &timeline.player().timeline().lanes;
     let mut count = 0;
     let mut latest = None;
-    for (id, lane) in &timeline.lanes {
+    for (id, lane) in lanes {
         let count_until = |end: Position| lane.crowns.partition_point(|&(event, at)| (at, event) <= end);
         let won = lane.crowns.get(count_until(from)..count_until(to)).unwrap_or_default();
         count += won.len();
         latest = latest.max(won.last().map(|(event, _)| (*event, *id)));
     }
     let (event, leader) = latest?;
-    let spans = &timeline.lanes[&leader].spans;
+    let spans = &lanes[&leader].spans;
     let term = spans[..spans.partition_point(|span| span.event <= event)].last()?.term?;
     let sentence = match count {
         1 => phrase!("console.elected", s = leader, term = term),

@@ -5,11 +5,12 @@ use std::rc::Rc;
 
 use crate::features::commands::console::issued::{Listed, Listing};
 use crate::features::commands::console::line::LineContent;
+use crate::features::commands::state::Commands;
 use crate::features::commands::transcript::state::{Answer, Content, Item, ItemKey};
 use crate::model::context::Context;
 use crate::model::layout::Tool;
-use crate::model::run::Run;
 use crate::store::shown;
+use crate::timeline::Timeline;
 use crate::words::language::phrase;
 
 /// The number of answers that are spoken at once, and of the characters of each. The transcript has the rest.
@@ -19,7 +20,8 @@ const MAX_SPOKEN_LETTERS: usize = 400;
 /// Compares the transcript with its items `before`. The statements and the console's entries from `first_statement` and
 /// `first_entry` on are new.
 pub(super) fn report_changes(
-    run: &mut Run,
+    commands: &mut Commands,
+    timeline: &Timeline,
     cx: &mut Context,
     before: &[Rc<Item>],
     first_statement: Option<usize>,
@@ -32,9 +34,9 @@ pub(super) fn report_changes(
     });
     let overtaken: BTreeSet<ItemKey> =
         before[..newest_answered.unwrap_or(0)].iter().map(|it| it.key).collect();
-    let listing = Listing::of(run.timeline.player(), &run.output, run.timeline.now());
+    let listing = Listing::of(timeline.player(), &commands.output, timeline.now());
     let lines: BTreeMap<ItemKey, Listed> = listing.list().map(|line| (line.key, line)).collect();
-    let transcript = &mut run.transcript;
+    let transcript = &mut commands.transcript;
     let mut news = Vec::new();
     for item in transcript.items.iter() {
         let old = earlier.get(&item.key).copied();

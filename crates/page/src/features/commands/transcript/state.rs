@@ -1,6 +1,6 @@
 //! The transcript as the tool *Commands* shows it: commands with their answers, and what happened between them.
 //!
-//! It is derived from the open branch's recording, queue and output, by `first_screen::stage::transcript`.
+//! It is derived from the open branch's recording, queue and output, by the parent module.
 
 use std::rc::Rc;
 

@@ -29,7 +29,7 @@ fn list_inserted(cx: &mut Context, player: &Player, text: &str) -> Result<(Vec<T
     let end = copy.timeline.now() + MAX_INSERTED_TIME;
     commands::release_until(&mut copy, &mut Role::FreePlay, cx, end);
     // Only a later line of the demo may bring the leader back. Until then, the clients look for one themselves.
-    if !copy.stage.queue.is_empty() {
+    if !copy.commands.queue().is_empty() {
         (copy, span) = run_on_copy(cx, player, text, Manner::Exact)?;
     }
     let acts = copy.timeline.player().recording().acts.from(player.recording().acts.len());

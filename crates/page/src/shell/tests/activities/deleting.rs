@@ -53,12 +53,12 @@ fn a_deleted_open_run_opens_again_with_its_waiting_commands() {
             enter(&mut tab.model, line);
             tab.send(Msg::Frame(1.0));
         }
-        assert_eq!(tab.model.run().stage.queue.print(), ["SET x 1"]);
+        assert_eq!(tab.model.run().commands.queue().print(), ["SET x 1"]);
         delete(&mut tab, "Run 1");
         assert!(tab.storage.runs().is_empty());
         tab.send(undo);
         assert_eq!((&*tab.model.run().name, statements(&tab.model)), ("Run 1", vec!["kill S1".into()]));
-        assert_eq!(tab.model.run().stage.queue.print(), ["SET x 1"]);
+        assert_eq!(tab.model.run().commands.queue().print(), ["SET x 1"]);
         assert_eq!(Vec::from_iter(tab.storage.runs().into_keys()), ["Run 1"]);
     }
 }
@@ -159,7 +159,7 @@ fn edited_logs_outlast_a_look_at_another_tool() {
     tab.send(LogEditorAction::Type("S1: 1 2\nS2: 1".into()));
     tab.send(ToolAction::Open(Tool::Commands));
     tab.send(ToolAction::Open(Tool::Editor));
-    assert_eq!(tab.model.run().stage.log_editor.as_ref().unwrap().text, "S1: 1 2\nS2: 1");
+    assert_eq!(tab.model.run().log_editor.as_ref().unwrap().text(), "S1: 1 2\nS2: 1");
 }
 
 #[test]

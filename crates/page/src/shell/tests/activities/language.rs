@@ -14,7 +14,7 @@ fn unfinished_texts_are_kept() {
     tab.send(LogEditorAction::Type("S1: 1 2\nS2: 1".into()));
     tab.change_language();
     assert_eq!(tab.model.place.screen.field.input, "SET half");
-    assert_eq!(tab.model.run().stage.log_editor.as_ref().unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
+    assert_eq!(tab.model.run().log_editor.as_ref().unwrap().table().logs, [vec![1, 2], vec![1]]);
 }
 
 #[test]

@@ -59,7 +59,7 @@ fn a_line_stays_in_the_field_while_its_run_loads() {
             Refusal::Loading(awaited).describe()
         );
         assert!(tab.model.activity().run().is_none_or(
-            |run| run.stage.queue.is_empty() && run.timeline.player().recording().acts.is_empty()
+            |run| run.commands.queue().is_empty() && run.timeline.player().recording().acts.is_empty()
         ));
     }
 }

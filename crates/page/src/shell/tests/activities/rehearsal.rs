@@ -75,7 +75,7 @@ fn a_rehearsal_offers_to_keep_a_what_if_and_marks_the_stops_that_it_changes() {
     assert_eq!(Vec::from_iter(marked.map(|stop| stop.title)), ["two"]);
     tab.send(find(&tab, "Edit the demo").unwrap());
     assert!(
-        tab.model.run().demo.is_list_requested
+        tab.model.run().demo.is_list_requested()
             && !tab.model.surface.is_presenting
             && tab.model.place.lecture.is_on()
     );

@@ -76,7 +76,7 @@ fn describe_branch(recording: &Recording, end: Time, queue: &Queue) -> String {
 fn describe_run(tab: &Tab) -> String {
     let run = tab.model.run();
     let mut text =
-        describe_branch(run.timeline.player().recording(), run.timeline.latest(), &run.stage.queue);
+        describe_branch(run.timeline.player().recording(), run.timeline.latest(), run.commands.queue());
     for branch in run.branches.all.iter() {
         text += &format!("{} {} from {:?}, {}\n", branch.id, branch.name, branch.left, branch.is_what_if);
         if branch.id != run.branches.open {
@@ -140,7 +140,7 @@ fn share_says_what_the_link_holds_and_can_leave_the_other_branches_out() {
 
     let receiver = share(&mut tab, [ShareAction::Switch(LinkOption::Branches)]);
     assert!(receiver.model.run().branches.all.is_empty());
-    assert_eq!(receiver.model.run().stage.queue.print(), ["SET x 2"]);
+    assert_eq!(receiver.model.run().commands.queue().print(), ["SET x 2"]);
     let text = tab.model.place.screen.sharing.describe_run();
     assert!(
         text.contains("only the open branch") && text.ends_with("1 command that is still waiting."),

@@ -13,7 +13,7 @@ fn free_play_reopens_with_its_tool_and_its_waiting_write() {
         (model.run().timeline.now(), model.place.screen.tool()),
         (Time(2_758_267), Some(Tool::Commands))
     );
-    assert_eq!(model.run().stage.queue.print(), ["SET later 1"]);
+    assert_eq!(model.run().commands.queue().print(), ["SET later 1"]);
     assert!(model.run().timeline.playback().is_pause_chosen());
 }
 
@@ -39,7 +39,7 @@ fn a_tab_reopens_with_all_its_waiting_commands_in_order() {
     let model = reload("waiting");
     assert_eq!(model.run().timeline.now(), Time(3_810_108));
     assert_eq!(
-        model.run().stage.queue.print(),
+        model.run().commands.queue().print(),
         ["SET door open", "SET door shut", "SET door open", "add S6"]
     );
 }

@@ -77,7 +77,7 @@ fn lines_that_are_added_to_an_old_run_have_the_new_meanings() {
         enter(&mut model, line);
     }
     assert_eq!(statements(&model).last().unwrap(), "partition S1 | S2 S3");
-    assert!(model.run().transcript.to_text().contains("lock has expired"));
+    assert!(model.run().commands.transcript().to_text().contains("lock has expired"));
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn a_converted_run_is_a_copy_of_the_old_one_and_keeps_its_deleted_ending() {
     let ending = format!("# No stop after: {}\n", hash_text("partition S1"));
     let old = format!("{header}{ending}cluster 3\nseed 1\nat 1s/0 partition S1\nat 2s\n");
     let model = open("old.raft", old.clone());
-    assert_eq!(model.run().demo.no_ending_after, Some(hash_text("partition S1 | S2 | S3")));
+    assert_eq!(model.run().demo.no_ending_after(), Some(hash_text("partition S1 | S2 | S3")));
     let converted = saved_run::write(model.run());
     assert!(saved_run::is_copy_of(&old, &converted));
     assert!(!saved_run::is_copy_of(&old.replace("S1", "S2"), &converted));

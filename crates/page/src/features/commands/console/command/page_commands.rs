@@ -22,6 +22,7 @@ use crate::raft::ServerId;
 use crate::recording::timeline::Category;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
+use crate::timeline::Timeline;
 use crate::timeline::places::{self, Destination};
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
@@ -45,10 +46,10 @@ pub fn run(
         _ if let Some(refusal) = refusal => reply = CommandReply::Mistake(None, refusal.into_reason()),
         _ if status::is_question(text) => reply = status::answer(run, role, cx),
         ("clear", "") => {
-            run.clear_transcript();
+            run.commands.clear_transcript(&run.timeline);
             return Some(Ok(()));
         }
-        ("go", target) => reply = run_go(run, target),
+        ("go", target) => reply = run_go(&mut run.timeline, target),
         ("why", subject) => reply = run_why(run, role, cx, subject),
         ("isolate", name) => {
             let Some(Selection::Server(id)) = parse_selection(run, name) else { return None };
@@ -68,7 +69,7 @@ pub fn run(
         _ => return None,
     }
     let result = if let CommandReply::Mistake(_, why) = &reply { Err(why.clone()) } else { Ok(()) };
-    run.list_command(Unrecorded::for_page(spelling, reply));
+    run.commands.list_command(&run.timeline, Unrecorded::for_page(spelling, reply));
     Some(result)
 }
 
@@ -122,13 +123,13 @@ fn parse_selection(run: &Run, word: &str) -> Option<Selection> {
     highlight::parse_attribute(run, attribute, &name)
 }
 
-fn run_go(run: &mut Run, place: &str) -> CommandReply {
+fn run_go(timeline: &mut Timeline, place: &str) -> CommandReply {
     match places::parse_destination(place) {
-        Some(Destination::To(place)) => run.timeline.go_to(place),
-        Some(Destination::Step(direction)) => run.timeline.step(direction),
-        Some(Destination::TurningPoint(direction)) => run.timeline.go_to_turning_point(direction),
-        Some(Destination::Start) => run.timeline.go_to_start(),
-        Some(Destination::Latest) => run.timeline.go_to_latest(),
+        Some(Destination::To(place)) => timeline.go_to(place),
+        Some(Destination::Step(direction)) => timeline.step(direction),
+        Some(Destination::TurningPoint(direction)) => timeline.go_to_turning_point(direction),
+        Some(Destination::Start) => timeline.go_to_start(),
+        Some(Destination::Latest) => timeline.go_to_latest(),
         None => return CommandReply::Mistake(None, phrase!("help.go").to_string()),
     }
     CommandReply::Done

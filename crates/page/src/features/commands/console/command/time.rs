@@ -76,7 +76,7 @@ pub(super) fn pass<'a>(
                 }
                 (other, _) => other.to_string(),
             };
-            run.last_statement.refused = Some(why.clone());
+            run.commands.last_statement.refused = Some(why.clone());
             Err(why)
         }
     }
@@ -127,7 +127,7 @@ impl Target for Playhead<'_, '_> {
     }
 
     fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption> {
-        self.mismatch = self.run.last_statement.check(self.run.timeline.player(), condition).err();
+        self.mismatch = self.run.commands.last_statement.check(self.run.timeline.player(), condition).err();
         Ok(self.mismatch.clone())
     }
 

@@ -49,7 +49,7 @@ impl Plan {
             }
         }
         let is_complete = problems.len() < MAX_PROBLEMS;
-        let mut unused = run.stage.unused_server(&run.timeline.frame().cluster);
+        let mut unused = run.commands.unused_server(&run.timeline.frame().cluster);
         for mut problem in problems {
             match problem.wanted_server {
                 Some(WantedServer::Answering) => {
@@ -118,7 +118,7 @@ impl Plan {
             Ok(Some(Line::Act(statement))) => Some(statement),
             _ => None,
         });
-        for statement in run.stage.queue.statements().cloned().chain(earlier) {
+        for statement in run.commands.queue.statements().cloned().chain(earlier) {
             if let Statement::Ask { operation, .. } = statement {
                 add_written(&operation.command);
             }

@@ -303,7 +303,7 @@ fn add_time_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
-    for item in model.run().transcript.items.iter() {
+    for item in model.run().commands.transcript().items.iter() {
         let Some(answer) = item.answer() else { continue };
         if let Some(moment) = &item.moment {
             offers.add(format!("Clock of {}", answer.command), Action::Seek(SeekAction::GoTo(*moment)));
@@ -315,7 +315,7 @@ fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
             offers.add(format!("Send {} now", answer.command), msg.clone());
         }
     }
-    let has_rest = model.run().stage.mistake.as_ref().is_some_and(|mistake| mistake.rest.is_some());
+    let has_rest = model.run().commands.mistake().is_some_and(|mistake| mistake.rest.is_some());
     offers.add_if(has_rest, "Run the corrected lines", Action::Command(Command::RunRest));
     let has_options =
         model.place.screen.tool() == Some(Tool::Commands) && !model.visitor.locks.has(Lock::Console);

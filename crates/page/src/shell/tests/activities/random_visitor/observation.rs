@@ -179,7 +179,7 @@ impl Status {
             model.place.screen.notice.iter().map(|notice| Status::new(Spot::Notice, &notice.text, false)),
         );
         all.extend(
-            run.and_then(|run| run.stage.mistake.as_ref())
+            run.and_then(|run| run.commands.mistake())
                 .map(|mistake| Status::new(Spot::UnderField, &mistake.reason, true)),
         );
         all
@@ -270,13 +270,14 @@ impl Run {
             branch: Branch::new(
                 model,
                 &drop_read_ahead(model.run().timeline.player().recording(), model.run().timeline.latest()),
-                &model.run().stage.queue,
-                &model.run().output,
+                model.run().commands.queue(),
+                model.run().commands.output(),
             ),
             branch_id: model.run().branches.open,
             shown_as_waiting: model
                 .run()
-                .transcript
+                .commands
+                .transcript()
                 .items
                 .iter()
                 .filter(|it| matches!(it.key, ItemKey::Waiting(_)) && it.answer().is_some())
