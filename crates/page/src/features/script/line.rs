@@ -38,6 +38,15 @@ pub(super) fn run_next(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool
     run.timeline.playback_mut().pause(Pause::Waiting);
     let is_refusal_expected = || script.lines.get(index + 1).is_some_and(|(_, next)| expects_refusal(next));
     let failure = match script::parse_line(text) {
+        // The session knows no locks, and would let the line's time pass.
+        Ok(Some(ref line @ Line::At { .. }))
+            if let Err(refusal) = cx.page(run, role).policy().resolve_line(line) =>
+        {
+            let why = refusal.into_reason();
+            let command = Unrecorded::of_text(Author::Script, text, CommandReply::Refused(why.clone()));
+            run.commands.list_command(&run.timeline, command);
+            Some(why)
+        }
         Ok(Some(line)) if !line.is_set_up() && !matches!(line, Line::Help(_) | Line::Case(_)) => {
             run_parsed(run, role, cx, text, Ok(line), is_refusal_expected())
         }

@@ -5,7 +5,9 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::*;
+use crate::features::script::state::ScriptAction;
 use crate::recording::Digest;
+use crate::recording::link::locks::Locks;
 use crate::script::{LineResult, Session, parse_line};
 
 const STATEMENTS: &[&str] =
@@ -117,4 +119,13 @@ fn a_statement_that_is_refused_at_its_time_is_partly_done() {
     let answer = model.run().commands.transcript().items.last().unwrap().answer().unwrap().to_line();
     assert!(answer.starts_with("Only partly done"), "{answer}");
     assert_eq!(model.run().timeline.now(), Time(10_000));
+}
+
+#[test]
+fn a_line_of_a_script_that_a_lock_refuses_lets_no_time_pass() {
+    let mut model = script_runner::opened_before_first_line("run 1ms\nat 5s kill S1\n");
+    model.visitor.locks = Locks::read("faults");
+    update(&mut model, Action::Script(ScriptAction::Rest));
+    script_runner::run_to_end(&mut model);
+    assert_eq!((model.run().timeline.now(), list_errors(&model, 0).len()), (Time(1_000), 1));
 }
