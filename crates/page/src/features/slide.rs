@@ -22,7 +22,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::story::pointing::{Detail, Place, Pointing};
 use crate::timeline::segment::is_note;
-use crate::words::language::{Slot, phrase};
+use crate::words::language::{Slot, name_rule, phrase};
 
 /// The number of entries that a log can show whole beside the ring.
 const MAX_ENTRIES_BESIDE_RING: u64 = 6;
@@ -88,7 +88,8 @@ fn is_presented_stop(page: &Page) -> bool {
     }
 }
 
-/// Returns the words for the rules that are off; `None` if all are on. A lesson names only those that it may give away.
+/// Returns the words for the rules that are off; `None` if all are on. A lesson names only those that it may give away,
+/// and the title of a found run names its rule already.
 pub fn name_rules_off(page: &Page) -> Option<String> {
     let cluster = &page.run()?.timeline.frame().cluster;
     let rules: Vec<Rule> = match page.lesson() {
@@ -97,7 +98,12 @@ pub fn name_rules_off(page: &Page) -> Option<String> {
             .filter(|(_, is_on)| !is_on)
             .map(|it| it.0)
             .collect(),
-        None => cluster.rules.broken().collect(),
+        None => {
+            let title = &page.run()?.name;
+            let is_in_title =
+                |rule| title.starts_with(&phrase!("found.name", rule = name_rule(rule)).to_string());
+            cluster.rules.broken().filter(|rule| !is_in_title(*rule)).collect()
+        }
     };
     (!rules.is_empty())
         .then(|| phrase!("slide.rule_off", n = rules.len(), rules = Slot::rule_names(&rules)).to_string())
