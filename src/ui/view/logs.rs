@@ -210,12 +210,12 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
 fn fit_table(cluster: &Cluster, room: Room) -> (LogTable, usize) {
     let table = LogTable::of(cluster, room);
     let is_long = table.columns.iter().any(Column::is_past) && !table.columns.iter().any(|it| it.has_label);
-    let wants_side = is_long || room.is_wide && !table.lines.is_empty();
-    if room.letters < MIN_LETTERS_FOR_SIDE_LIST || !wants_side || room.omits_commands || !table.has_lines() {
+    let wants_side = is_long && !room.omits_commands || room.is_wide && !table.lines.is_empty();
+    if room.letters < MIN_LETTERS_FOR_SIDE_LIST || !wants_side || !table.has_lines() {
         return (table, room.letters);
     }
     let letters = room.letters * TABLE_PERCENT / 100;
-    (LogTable::of(cluster, Room { letters, ..room }), letters)
+    (LogTable::of(cluster, Room { letters, omits_commands: false, ..room }), letters)
 }
 
 /// Draws a static table in the paper's words, without selection or scrolling.
@@ -234,4 +234,25 @@ pub fn static_view(cluster: &Cluster) -> Html {
     let drawn =
         TableView::new(&table, &Pointing::default(), size, DEFAULT_LETTERS as f64 * size.letter()).draw();
     html! { <div class="log shows-all">{ drawn }</div> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::diagram::svg::Paint;
+    use crate::fixture::cluster;
+
+    #[test]
+    fn a_wide_room_has_the_roles_and_names_the_highest_saved_index() {
+        let cluster = cluster("set timers=off\ntimeout S1\nsettle\nkill S3\nSET x 1\nsettle");
+        let fit = |is_wide| {
+            fit_table(&cluster, Room { letters: 100, rows: usize::MAX, is_wide, ..Room::default() }).0
+        };
+        assert_eq!([false, true].map(|is_wide| fit(is_wide).margins.has_roles), [false, true]);
+        let table = fit(true);
+        let pointing = Pointing::default();
+        let view = TableView::new(&table, &pointing, TypeSize::of_letter(0.0), 800.0);
+        let foot = view.ruler.draw_saved_index(&Paint::page(""));
+        assert!(foot.contains(">saved up to entry 2<"), "the lowest log ends at entry 1: {foot}");
+    }
 }
