@@ -95,7 +95,7 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
     };
     let has_frame = is_slide(page);
     let rules_off = name_rules_off(page).filter(|_| has_frame);
-    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.is_presenting} {has_frame} {rules_off} /> }
+    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.asks_class()} {has_frame} {rules_off} /> }
 }
 
 #[derive(Properties, PartialEq)]
