@@ -9,8 +9,8 @@ use web_sys::{Element, MouseEvent};
 use yew::Callback;
 
 use crate::ui::browser::document;
+use crate::ui::state::features::commands::action::{Command, UserAction};
 use crate::ui::state::features::compare::state::WhatIfAction;
-use crate::ui::state::model::action::{Command, UserAction};
 use crate::ui::state::model::msg::Msg;
 
 /// Two clicks are a double press if they are at most this many milliseconds and this many pixels apart. The browser's

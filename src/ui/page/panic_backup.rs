@@ -112,7 +112,8 @@ mod tests {
     use super::*;
     use crate::page_fixture;
     use crate::ui::probes::Probes;
-    use crate::ui::state::model::action::{Command, RingAction, SeekAction, UserAction};
+    use crate::ui::state::features::commands::action::{Command, UserAction};
+    use crate::ui::state::model::action::{RingAction, SeekAction};
     use crate::ui::state::model::msg::Msg;
     use crate::ui::state::shell::model::Model;
     use crate::ui::state::shell::model::StartupInput;

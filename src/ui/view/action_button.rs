@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use crate::sim::statement::Statement;
-use crate::ui::state::model::action::{Action, Command};
+use crate::ui::state::features::commands::action::Command;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::policy::Policy;
 use crate::ui::view::button::send_on_click;

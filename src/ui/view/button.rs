@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use crate::sim::statement::Statement;
+use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::stage::action_list::ListedAction;
-use crate::ui::state::model::action::{Action, Command, PageAction};
+use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::{ActionButton, use_policy};

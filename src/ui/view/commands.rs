@@ -11,10 +11,11 @@ use yew::prelude::*;
 
 use crate::store::shown;
 use crate::ui::draw::auto_scroll::{scroll_into_view, use_auto_scroll};
+use crate::ui::state::features::commands::action::{Command, FieldAction};
 use crate::ui::state::features::commands::console::edit::Edit;
 use crate::ui::state::features::commands::console::line::{ErrorSpan, LineContent};
 use crate::ui::state::features::commands::transcript::state::{Item, ItemKey};
-use crate::ui::state::model::action::{Action, Command, FieldAction};
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::view::commands::item::{ItemView, Place};

@@ -7,9 +7,10 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
+use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::search::state::Palette;
 use crate::ui::state::features::stage::actions;
-use crate::ui::state::model::action::{Action, Command, PageAction};
+use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
 use crate::ui::state::model::layout::{LibraryTab, Overlay};

@@ -11,7 +11,8 @@ use yew::prelude::*;
 use crate::store::shown;
 use crate::ui::browser::document;
 use crate::ui::draw::measure::use_size;
-use crate::ui::state::model::action::{Action, Command};
+use crate::ui::state::features::commands::action::Command;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 

@@ -8,13 +8,13 @@ use serde_json::{Value, json};
 
 use crate::base::direction::Direction;
 use crate::features::article::state::Article;
+use crate::features::commands::action::Command;
 use crate::features::commands::console::command::{self, Entrance};
 use crate::features::commands::state::Mistake;
 use crate::features::lessons::steps;
 use crate::features::share::assignment;
 use crate::features::story;
 use crate::features::story::notes;
-use crate::model::action::Command;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::notice::Notice;

@@ -2,6 +2,7 @@
 //!
 //! A managed command may have to wait in the queue. Whatever lets time pass must therefore call `release_due`.
 
+pub mod action;
 pub mod answers;
 mod apply;
 pub mod console;

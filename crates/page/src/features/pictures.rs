@@ -183,7 +183,7 @@ pub fn escape_xml(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::action::Command;
+    use crate::features::commands::action::Command;
     use crate::shell::model::Model;
     use crate::shell::model::StartupInput;
 

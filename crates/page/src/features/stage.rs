@@ -14,11 +14,12 @@ pub mod timers;
 pub mod zone;
 
 use crate::facts::{highest_index, seated_servers};
+use crate::features::commands::action::Command;
 use crate::features::guide;
 use crate::features::log_editor;
 use crate::features::screen;
 use crate::features::story::notes;
-use crate::model::action::{Action, Command, SeekAction};
+use crate::model::action::{Action, SeekAction};
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::layout::Tool;

@@ -8,6 +8,7 @@ use Group::{Between, Clusters, Console, Lessons, Screen, Servers, Time};
 
 use crate::base::direction::Direction;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::{Command, FieldAction, UserAction};
 use crate::features::commands::console::edit::Edit;
 use crate::features::events::state::EventListAction;
 use crate::features::history::scrubbing::HistoryAction;
@@ -17,8 +18,8 @@ use crate::features::runs::state::RunsAction;
 use crate::features::share::state::ShareAction;
 use crate::features::why::state::ExplainAction;
 use crate::model::action::{
-    Action, Command, DownloadAction, FieldAction, OpenAction, PageAction, RingAction, SeekAction,
-    SelectableKind, TimeAction, ToolAction, UserAction,
+    Action, DownloadAction, OpenAction, PageAction, RingAction, SeekAction, SelectableKind, TimeAction,
+    ToolAction,
 };
 use crate::model::layout::{Section, Tool};
 use crate::model::panes::Pane;

@@ -10,11 +10,12 @@ use needs::{LOCKS_OF_LOGS, Need, find_need, list_locks, steers_comparison};
 pub use refusal::Refusal;
 
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::{Command, UserAction};
 use crate::features::demo::state::DemoAction;
 use crate::features::lessons::state::LessonState;
 use crate::lesson::means::parse_lines;
 use crate::live::order::Order;
-use crate::model::action::{Action, Command, OpenAction, TimeAction, ToolAction, UserAction};
+use crate::model::action::{Action, OpenAction, TimeAction, ToolAction};
 use crate::model::layout::Tool;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;

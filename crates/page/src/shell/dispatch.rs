@@ -9,6 +9,7 @@ use crate::features::be_a_server::state::{PracticeAction, Source};
 use crate::features::branches;
 use crate::features::chart;
 use crate::features::commands;
+use crate::features::commands::action::FieldAction;
 use crate::features::commands::console::editing;
 use crate::features::commands::skip;
 use crate::features::compare;
@@ -39,8 +40,8 @@ use crate::features::{events, why};
 use crate::figures;
 use crate::lesson::hand_in::is_saved_hand_in;
 use crate::model::action::{
-    Action, DownloadAction, FieldAction, LeaveAction, OpenAction, PageAction, RingAction, SeekAction,
-    TimeAction, ToolAction,
+    Action, DownloadAction, LeaveAction, OpenAction, PageAction, RingAction, SeekAction, TimeAction,
+    ToolAction,
 };
 use crate::model::activity::{Move, Role};
 use crate::model::context::Context;

@@ -64,6 +64,7 @@ mod what_if;
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
+use crate::features::commands::action::{Command, UserAction};
 use crate::features::commands::console::issued::Source;
 use crate::features::commands::console::line::{CommandReply, LineContent};
 use crate::features::commands::transcript::state::ItemKey;
@@ -72,7 +73,7 @@ use crate::features::runs::saved_run;
 use crate::features::stage::set_button::NextSetCommand;
 use crate::features::why::state::ExplainAction;
 use crate::model::action::{
-    Action, Command, PageAction, RingAction, SeekAction, SelectableKind, TimeAction, ToolAction, UserAction,
+    Action, PageAction, RingAction, SeekAction, SelectableKind, TimeAction, ToolAction,
 };
 use crate::model::input::Input;
 use crate::model::layout::{Section, Tool};

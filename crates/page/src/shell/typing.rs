@@ -2,12 +2,13 @@
 //!
 //! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
 
+use crate::features::commands::action::{Command, FieldAction};
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::editing;
 use crate::features::history::scrubbing::HistoryAction;
 use crate::features::real_servers::orders;
 use crate::features::runs::autosave::{self, needs_saving};
-use crate::model::action::{Action, Command, FieldAction};
+use crate::model::action::Action;
 use crate::model::keys;
 use crate::model::msg::Effect;
 use crate::model::press::KeyPress;

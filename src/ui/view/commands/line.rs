@@ -9,10 +9,11 @@ use crate::ui::base::direction::Direction;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::is_for_input_method;
 use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::commands::console::command::page_commands;
 use crate::ui::state::features::commands::console::edit::Edit;
 use crate::ui::state::features::commands::console::state::ConsoleState;
-use crate::ui::state::model::action::{Action, Command};
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 

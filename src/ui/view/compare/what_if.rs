@@ -4,10 +4,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::recording::link::locks::Lock;
+use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::compare::state::{RunComparison, WhatIfAction};
 use crate::ui::state::features::stage::menu;
 use crate::ui::state::features::story::action::StoryAction;
-use crate::ui::state::model::action::{Action, Command, RingAction};
+use crate::ui::state::model::action::{Action, RingAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::view::button::button;

@@ -8,7 +8,7 @@ use crate::raft::Micros;
 use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
-use crate::ui::state::model::action::Command;
+use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::use_policy;
 use crate::ui::view::dials::{help_text, name_setting};

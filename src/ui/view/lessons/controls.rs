@@ -5,8 +5,9 @@ use yew::prelude::*;
 use crate::sim::statement::Statement;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::lessons::place::TaskControl;
-use crate::ui::state::model::action::{Action, Command};
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 

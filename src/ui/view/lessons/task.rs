@@ -9,12 +9,13 @@ use crate::lesson::means::{needs_action_buttons, parse_lines, strip_expectations
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, print_span};
 use crate::sim::statement::Statement;
+use crate::ui::state::features::commands::action::FieldAction;
 use crate::ui::state::features::lessons::controls::label_delivery;
 use crate::ui::state::features::lessons::link::Link;
 use crate::ui::state::features::lessons::place::{SolutionState, StepState};
 use crate::ui::state::features::lessons::requests::delivery_statements;
 use crate::ui::state::features::lessons::state::{LessonAction, LessonState};
-use crate::ui::state::model::action::{Action, FieldAction, ToolAction};
+use crate::ui::state::model::action::{Action, ToolAction};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::ActionButton;

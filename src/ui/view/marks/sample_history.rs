@@ -5,7 +5,8 @@ use yew::prelude::*;
 use crate::diagram::svg::{self, Paint};
 use crate::diagram::{Level, draw_events};
 use crate::sim::event::EventId;
-use crate::ui::state::model::action::{Action, Command, TimeAction};
+use crate::ui::state::features::commands::action::Command;
+use crate::ui::state::model::action::{Action, TimeAction};
 use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply;
 

@@ -10,6 +10,7 @@ use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::document;
+use crate::ui::state::features::commands::action::{Command, QueueAction};
 use crate::ui::state::features::commands::console::edit::Edit;
 use crate::ui::state::features::commands::console::line::LineContent;
 use crate::ui::state::features::commands::console::state::ConsoleState;
@@ -19,7 +20,7 @@ use crate::ui::state::features::commands::transcript::state::{Answer, Content, I
 use crate::ui::state::features::commands::{answers, skip};
 use crate::ui::state::features::guide;
 use crate::ui::state::features::stage;
-use crate::ui::state::model::action::{Action, Command, QueueAction, TimeAction, ToolAction};
+use crate::ui::state::model::action::{Action, TimeAction, ToolAction};
 use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::{Page, RunPage};

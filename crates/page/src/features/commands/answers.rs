@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
 };
+use crate::features::commands::action::{self, QueueAction};
 use crate::features::commands::console::answer::{describe_watch, list_changes};
 use crate::features::commands::console::issued::{Listed, Rank, RecordedLine, Source};
 use crate::features::commands::console::line::{CommandReply, Unrecorded};
@@ -16,7 +17,7 @@ use crate::features::commands::{order, waiting};
 use crate::features::demo::state::Mark;
 use crate::features::stage::network;
 use crate::features::story::notes;
-use crate::model::action::{self, Action, QueueAction};
+use crate::model::action::{Action, TimeAction};
 use crate::model::activity::Role;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
@@ -283,8 +284,7 @@ fn etcd_differences(statement: &Statement) -> Option<Answer> {
 
 /// Returns the answer to a statement that starts a fault that comes and goes, which takes minutes in slow motion.
 fn scheduled_fault(timeline: &Timeline, statement: &Statement) -> Option<Answer> {
-    let speed_up =
-        || (phrase!("result.real_time").to_string(), Action::Time(action::TimeAction::Speed(REAL_TIME)));
+    let speed_up = || (phrase!("result.real_time").to_string(), Action::Time(TimeAction::Speed(REAL_TIME)));
     statement.starts_schedule().then(|| Answer {
         detail: words::act(statement).text,
         offer: (timeline.playback().slowdown() > 1).then(speed_up),

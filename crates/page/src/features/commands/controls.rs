@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::features::commands::action::{Command, QueueAction, UserAction};
 use crate::features::commands::console::command::{self, Entrance, Failure};
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::editing;
@@ -14,7 +15,7 @@ use crate::features::guide;
 use crate::features::screen;
 use crate::features::stage::actions;
 use crate::features::stage::next_server;
-use crate::model::action::{Action, Command, QueueAction, UserAction};
+use crate::model::action::Action;
 use crate::model::activity::{Activity, Role};
 use crate::model::context::{Context, Request};
 use crate::model::layout::{Section, Tool};

@@ -3,6 +3,7 @@
 
 use crate::features::branches;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::commands::apply::{self, Fork, RunChange, refuse};
 use crate::features::commands::console::line::LineContent;
 use crate::features::commands::{Outcome, queue};
@@ -10,7 +11,7 @@ use crate::features::demo;
 use crate::features::lessons;
 use crate::features::real_servers::orders;
 use crate::features::story::notes;
-use crate::model::action::{Action, Command};
+use crate::model::action::Action;
 use crate::model::activity::{Role, Story};
 use crate::model::context::{Context, Request};
 use crate::model::layout::Tool;

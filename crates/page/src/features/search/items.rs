@@ -2,6 +2,7 @@
 
 use crate::base::paper_rules;
 use crate::base::selection::Selection;
+use crate::features::commands::action::Command;
 use crate::features::commands::console::edit::Edit;
 use crate::features::rules::state::SearchAction;
 use crate::features::rules::worker::protected_invariant;
@@ -11,7 +12,7 @@ use crate::features::search::state::Item;
 use crate::features::search::{files, glossary, links, schedule, starting_points};
 use crate::features::stage::action_list::{self, ListedAction};
 use crate::features::stage::actions;
-use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::action::{Action, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::keys::{ACTIONS, Group, NamedAction, label};
 use crate::model::layout::Tool;
 use crate::model::page::Page;

@@ -2,8 +2,9 @@
 
 use crate::base::selection::Selection;
 use crate::facts::seated_servers;
+use crate::features::commands::action::Command;
 use crate::features::search::state::Item;
-use crate::model::action::{Action, Command};
+use crate::model::action::Action;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};

@@ -1,8 +1,9 @@
 //! Palette items that start and stop faults that come and go.
 
+use crate::features::commands::action::Command;
 use crate::features::search::state::Item;
 use crate::features::stage::recurring_faults::{flap_leaders_link, name_link, start};
-use crate::model::action::{Action, Command};
+use crate::model::action::Action;
 use crate::model::run::Run;
 use crate::sim::schedule::{RandomFaults, RollingRestart, Schedule};
 use crate::sim::statement::Statement;

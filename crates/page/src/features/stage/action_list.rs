@@ -5,9 +5,9 @@
 
 use crate::base::selection::Selection;
 use crate::facts::{ClockState, NORMAL_CLOCK_RATE, is_slow_link, running_server};
+use crate::features::commands::action::UserAction;
 use crate::features::stage::rewiring::split_off;
 use crate::features::stage::zone::Zone;
-use crate::model::action::UserAction;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;

@@ -1,9 +1,10 @@
 //! Translates buttons and shortcuts into statements.
 
 use crate::base::selection::Selection;
+use crate::features::commands::action::{Command, UserAction};
 use crate::features::stage::action_list;
 use crate::features::stage::set_button::NextSetCommand;
-use crate::model::action::{Action, Command, SelectableKind, UserAction};
+use crate::model::action::{Action, SelectableKind};
 use crate::model::page::RunPage;
 use crate::model::policy::Policy;
 use crate::model::run::Run;

@@ -2,10 +2,11 @@
 
 use crate::base::selection::Selection;
 use crate::facts::{Connection, find_refusal, is_slow_link};
+use crate::features::commands::action::Command;
 use crate::features::stage::action_list::{self, ListedAction, Symbol};
 use crate::features::stage::network::{self, Choice};
 use crate::features::stage::set_button::NextSetCommand;
-use crate::model::action::{Action, Command};
+use crate::model::action::Action;
 use crate::model::page::{Page, RunPage};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;

@@ -3,8 +3,9 @@
 use std::mem::discriminant;
 
 use crate::facts::Connection;
+use crate::features::commands::action::Command;
 use crate::features::stage::rewiring::split_off;
-use crate::model::action::{Action, Command, OpenAction, ToolAction};
+use crate::model::action::{Action, OpenAction, ToolAction};
 use crate::model::page::{Page, RunPage};
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};

@@ -1,6 +1,7 @@
 //! The presses that start a fault that comes and goes.
 
-use crate::model::action::{Action, Command};
+use crate::features::commands::action::Command;
+use crate::model::action::Action;
 use crate::model::run::Run;
 use crate::sim::schedule::Rhythm;
 use crate::sim::settings::Setting;

@@ -1,6 +1,6 @@
 //! The drop zones that a message can be dragged to.
 
-use crate::model::action::UserAction;
+use crate::features::commands::action::UserAction;
 use crate::raft::Micros;
 use crate::sim::packet::{Packet, Pattern};
 use crate::sim::statement::Statement;

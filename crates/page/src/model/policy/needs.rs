@@ -1,6 +1,7 @@
 //! What each action needs, and which locks forbid it. A new action or a new lock gets its line here.
 
 use super::{Awaited, Owner};
+use crate::features::commands::action::{Command, FieldAction};
 use crate::features::commands::console::edit::Edit;
 use crate::features::compare::state::WhatIfAction;
 use crate::features::events::state::EventListAction;
@@ -10,7 +11,7 @@ use crate::features::puzzles::state::PuzzleAction;
 use crate::features::rules::state::SearchAction;
 use crate::features::runs::state::RunsAction;
 use crate::features::story::action::StoryAction;
-use crate::model::action::{Action, Command, FieldAction, OpenAction, SeekAction, TimeAction, ToolAction};
+use crate::model::action::{Action, OpenAction, SeekAction, TimeAction, ToolAction};
 use crate::model::layout::Tool;
 use crate::model::panes::Pane;
 use crate::model::screen::Dialog;

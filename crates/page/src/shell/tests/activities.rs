@@ -25,13 +25,14 @@ use rand_pcg::Pcg32;
 
 use super::*;
 use crate::examples::EXAMPLES;
+use crate::features::commands::action::Command;
 use crate::features::commands::answers;
 use crate::features::compare::state::CompareAction;
 use crate::features::guide::stops;
 use crate::features::lessons::link::Link;
 use crate::features::puzzles::state::PuzzleAction;
 use crate::features::share::state::ShareAction;
-use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::action::{Action, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::activity::{Activity, Role};
 use crate::model::layout::{Narrator, Tool};
 use crate::model::msg::Msg;

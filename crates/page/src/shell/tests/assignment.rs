@@ -1,8 +1,9 @@
 //! Tests that an assignment refuses locked actions with a message and allows the others.
 
 use super::*;
+use crate::features::commands::action::{Command, UserAction};
 use crate::features::commands::console::edit::Edit;
-use crate::model::action::{Command, OpenAction, RingAction, UserAction};
+use crate::model::action::{OpenAction, RingAction};
 use crate::page_fixture;
 use crate::recording::link::locks::Locks;
 use crate::recording::link::{Link, Options};

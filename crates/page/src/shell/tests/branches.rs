@@ -2,12 +2,13 @@
 
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::{Command, UserAction};
 use crate::features::compare::state::CompareAction;
 use crate::features::lecture::item::Item;
 use crate::features::runs::saved_run;
 use crate::features::runs::state::RunsAction;
 use crate::features::share::state::{LinkOption, ShareAction};
-use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction, UserAction};
+use crate::model::action::{Action, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;
 use crate::page_fixture;
 use crate::recording::link::Link;

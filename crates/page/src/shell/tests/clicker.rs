@@ -1,10 +1,11 @@
 //! Tests that a clicker's keys work wherever the focus is: in the notes window, in a comparison and after a command.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::commands::console::edit::Edit;
 use crate::features::compare::state::CompareAction;
 use crate::features::lessons::notes_keys::{message_for_word, word_for_key};
-use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::action::{Action, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::keys::{is_typed_text, message_in_comparison, message_while_presenting, name_blank_key};
 use crate::model::msg::Msg;

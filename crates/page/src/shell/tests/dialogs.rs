@@ -9,6 +9,7 @@ use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::export::Form;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::{Command, FieldAction};
 use crate::features::commands::answers;
 use crate::features::commands::console::edit::Edit;
 use crate::features::compare::state::CompareAction;
@@ -28,7 +29,7 @@ use crate::features::share::state::{LinkOption, ShareAction};
 use crate::features::stage::{faults, menu, network};
 use crate::long_runs::sized;
 use crate::model::action::{
-    Action, Command, FieldAction, OpenAction, PageAction, RingAction, SeekAction, SelectableKind, ToolAction,
+    Action, OpenAction, PageAction, RingAction, SeekAction, SelectableKind, ToolAction,
 };
 use crate::model::keys::ACTIONS;
 use crate::model::msg::Msg;

@@ -1,11 +1,11 @@
 //! Tests of editing on the command line.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::commands::console::command::Entrance;
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::editing::edit;
 use crate::features::commands::console::pasting;
-use crate::model::action::Command;
 use crate::page_fixture;
 use crate::recording::Author;
 use crate::sim::statement::ClientId;

@@ -2,10 +2,11 @@
 
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::events::filter::Filter;
 use crate::features::events::kind::Kind;
 use crate::features::events::state::{EventListAction, ListedRow, RowPosition, ScanStatus};
-use crate::model::action::{Command, OpenAction, SeekAction, ToolAction};
+use crate::model::action::{OpenAction, SeekAction, ToolAction};
 use crate::model::msg::Msg;
 use crate::raft::Term;
 use crate::raft::rules::Rule;

@@ -1,13 +1,14 @@
 //! The first screen: panes, the three buttons, and what happens if nobody does anything.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::guide;
 use crate::features::lessons::link::Link;
 use crate::features::lessons::progress::FILE_HEADER;
 use crate::features::runs::autosave::needs_saving;
 use crate::features::runs::plan::Plan;
 use crate::features::share::state::ShareAction;
-use crate::model::action::{Command, OpenAction, SeekAction, TimeAction, ToolAction};
+use crate::model::action::{OpenAction, SeekAction, TimeAction, ToolAction};
 use crate::page_fixture;
 use crate::story::{self, Action as Button, Step};
 

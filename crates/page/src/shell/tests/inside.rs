@@ -1,8 +1,9 @@
 //! Stepping, following and guessing in the close-up.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::inside::state::InsideAction;
-use crate::model::action::{Action, Command, RingAction, SeekAction, TimeAction, ToolAction};
+use crate::model::action::{Action, RingAction, SeekAction, TimeAction, ToolAction};
 use crate::model::layout::Tool;
 use crate::raft::ServerId;
 use crate::raft::observation::Check;

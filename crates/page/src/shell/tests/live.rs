@@ -4,6 +4,7 @@ use super::{console_lines, new_model, statements, watch};
 use crate::base::direction::Direction;
 use crate::export::{self, Form};
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::real_servers::adapt_suggestion;
 use crate::features::real_servers::banner::{Banner, DisplayMode};
 use crate::features::real_servers::state::{LiveAction, LiveReport, OrderReply};
@@ -16,7 +17,7 @@ use crate::live::memory::MemoryCluster;
 use crate::live::order::{Order, ProcessAction};
 use crate::live::settings::ClusterInfo;
 use crate::model::action::{
-    Action, Command, LeaveAction, OpenAction, PageAction, RingAction, SeekAction, TimeAction, ToolAction,
+    Action, LeaveAction, OpenAction, PageAction, RingAction, SeekAction, TimeAction, ToolAction,
 };
 use crate::model::input::Input;
 use crate::model::msg::{Effect, Msg};

@@ -9,8 +9,8 @@ use super::stage::{enter, press_menu, press_offer, replies};
 use super::*;
 use crate::facts::{self, ChangeState};
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::guide;
-use crate::model::action::Command;
 use crate::story;
 use crate::story::sides::sides;
 

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::commands::named_clients::NamedClients;
-use crate::model::action::Command;
 use crate::sim::statement::{ClientId, Statement};
 use crate::story::Action as Button;
 

@@ -4,8 +4,9 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::runs::saved_run;
-use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction};
+use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
 use crate::recording::{Bound, CORE, DigestTrail, Origin};

@@ -2,12 +2,13 @@
 
 use super::*;
 use crate::base::direction::Direction;
+use crate::features::commands::action::{Command, UserAction};
 use crate::features::runs::autosave::needs_saving;
 use crate::features::runs::pending::StorageReport;
 use crate::features::runs::saved_run;
 use crate::features::runs::state::{RunsAction, SavedRunInfo};
 use crate::features::script::state::ScriptAction;
-use crate::model::action::{Action, Command, OpenAction, SeekAction, TimeAction, UserAction};
+use crate::model::action::{Action, OpenAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
 use crate::page_fixture;

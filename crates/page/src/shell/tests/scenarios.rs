@@ -2,11 +2,12 @@
 
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
+use crate::features::commands::action::Command;
 use crate::features::guide::stops::{heading, of_notes};
 use crate::features::runs::autosave::needs_saving;
 use crate::features::share::state::ShareAction;
 use crate::features::story::notes::slide;
-use crate::model::action::{Action, Command, OpenAction, SeekAction, TimeAction};
+use crate::model::action::{Action, OpenAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;
 use crate::page_fixture;
 use crate::story::{self, Action as Button};

@@ -3,11 +3,12 @@
 use super::*;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
+use crate::features::commands::action::Command;
 use crate::features::commands::answers;
 use crate::features::runs::plan::Plan;
 use crate::features::search::state::Palette;
 use crate::features::stage::{faults, network, schedule};
-use crate::model::action::{Action, Command};
+use crate::model::action::Action;
 use crate::model::panes::Pane;
 use crate::page_fixture;
 use crate::raft::Micros;

@@ -2,10 +2,11 @@
 
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::runs::loading;
 use crate::features::script;
 use crate::features::script::state::ScriptAction;
-use crate::model::action::{Command, OpenAction, TimeAction};
+use crate::model::action::{OpenAction, TimeAction};
 use crate::model::msg::Msg;
 use crate::recording::Recording;
 use crate::script::Script;

@@ -1,13 +1,14 @@
 //! Tests of the search's status messages and of the run that it opens.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::lessons::link::Link;
 use crate::features::rules::state::{SearchAction, SearchStatus};
 use crate::features::rules::worker::{BestRun, SearchRequest, WorkerReport};
 use crate::features::stage::faults;
 use crate::features::story::failure;
 use crate::features::story::notes;
-use crate::model::action::{Command, OpenAction};
+use crate::model::action::OpenAction;
 use crate::model::layout::Tool;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;

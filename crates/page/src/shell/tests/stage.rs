@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::facts::{is_member, seated_servers};
+use crate::features::commands::action::{Command, FieldAction, QueueAction};
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::queue;
 use crate::features::commands::state::Help;
@@ -9,7 +10,7 @@ use crate::features::commands::transcript::state::Answer;
 use crate::features::commands::{answers, transcript};
 use crate::features::share::state::ShareAction;
 use crate::features::stage::{menu, network};
-use crate::model::action::{Action, Command, FieldAction, PageAction, QueueAction, TimeAction, ToolAction};
+use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
 use crate::story::Action as Button;

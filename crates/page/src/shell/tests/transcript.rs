@@ -1,8 +1,9 @@
 //! Tests that the console's transcript matches the playhead.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::commands::console::edit::Edit;
-use crate::model::action::{Command, DownloadAction, OpenAction, SeekAction};
+use crate::model::action::{DownloadAction, OpenAction, SeekAction};
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| assert!(run_command_line(model, line), "{line}"));

@@ -3,7 +3,7 @@
 use super::commands::{paste, paused_cluster};
 use super::stage::{enter, press_offer, replies};
 use super::*;
-use crate::model::action::Command;
+use crate::features::commands::action::Command;
 use crate::recording::Timed;
 
 /// Returns the requests that were sent, after time has passed for all of them.

@@ -1,7 +1,7 @@
 //! Typing outside the command line.
 
 use super::*;
-use crate::model::action::FieldAction;
+use crate::features::commands::action::FieldAction;
 use crate::model::input::Input;
 use crate::model::press::{Focus, KeyPress};
 use crate::script::{self, KnownNames};

@@ -5,10 +5,11 @@ use rand_core::Rng;
 use rand_pcg::Pcg32;
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::commands::answers;
 use crate::features::commands::queue;
 use crate::features::stage;
-use crate::model::action::{Action, Command, SeekAction};
+use crate::model::action::{Action, SeekAction};
 use crate::raft::log::Payload;
 use crate::story::Action as Button;
 use crate::{long_runs, store};

@@ -3,10 +3,11 @@
 use std::cell::Cell;
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::guide::second_line::{self, ShownLine};
 use crate::features::guide::stops::heading;
 use crate::features::guide::{self, alarm};
-use crate::model::action::{Command, OpenAction};
+use crate::model::action::OpenAction;
 use crate::model::msg::Msg;
 use crate::story::second_line::{SecondLine, Topic};
 use crate::story::{Action as Button, Step};

@@ -9,9 +9,10 @@ use super::commands::{paste, paused_cluster};
 use super::stage::enter;
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::commands::transcript::state::{Content, Item};
 use crate::features::commands::{answers, skip};
-use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction};
+use crate::model::action::{Action, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::msg::Msg;
 use crate::words;
 

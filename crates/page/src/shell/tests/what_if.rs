@@ -3,6 +3,7 @@
 use super::stage::{enter, press_menu, settled};
 use super::*;
 use crate::examples::EXAMPLES;
+use crate::features::commands::action::{Command, UserAction};
 use crate::features::guide::awaits_play;
 use crate::features::log_editor::starting_logs;
 use crate::features::log_editor::state::LogEditorAction;
@@ -14,9 +15,7 @@ use crate::features::stage::{faults, repair};
 use crate::features::story;
 use crate::features::story::action::StoryAction;
 use crate::features::story::notes::slide;
-use crate::model::action::{
-    Action, Command, OpenAction, RingAction, SeekAction, TimeAction, ToolAction, UserAction,
-};
+use crate::model::action::{Action, OpenAction, RingAction, SeekAction, TimeAction, ToolAction};
 use crate::model::activity::Move;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;

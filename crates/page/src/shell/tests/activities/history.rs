@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::result_codes::state::MarksAction;
-use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::action::{Action, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::panes::Pane;
 

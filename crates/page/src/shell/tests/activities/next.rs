@@ -2,13 +2,14 @@
 
 use super::*;
 use crate::examples::scenarios::FIGURE_8_ENDINGS;
+use crate::features::commands::action::Command;
 use crate::features::events::state::EventListAction;
 use crate::features::lecture::notes_window::PresenterMsg;
 use crate::features::lessons::show;
 use crate::features::story::action::StoryAction;
 use crate::features::story::find_way_back;
 use crate::features::why::state::ExplainAction;
-use crate::model::action::{Action, Command, PageAction, TimeAction, ToolAction};
+use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 

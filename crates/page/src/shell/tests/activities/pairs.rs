@@ -1,13 +1,14 @@
 //! Goes from every activity to every other one, and back.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::lessons::place::{AnswerState, SolutionState};
 use crate::features::lessons::show;
 use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::autosave::needs_saving;
 use crate::features::story::Navigator;
 use crate::long_runs::sized;
-use crate::model::action::{Action, Command, LeaveAction, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::action::{Action, LeaveAction, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::msg::Msg;
 use crate::recording::link::locks::Locks;
 

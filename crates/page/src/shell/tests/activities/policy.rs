@@ -1,9 +1,10 @@
 //! Tests that every way to an action meets the same policy.
 
 use super::tab::Tab;
+use crate::features::commands::action::Command;
 use crate::features::commands::console::edit::Edit;
 use crate::features::search::items;
-use crate::model::action::{Action, Command, OpenAction, TimeAction};
+use crate::model::action::{Action, OpenAction, TimeAction};
 use crate::model::policy::{Awaited, Owner, Refusal};
 use crate::recording::link::locks::Lock;
 

@@ -3,11 +3,12 @@
 use super::saving::drop_file;
 use super::*;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::Command;
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::queue::state::Queue;
 use crate::features::share::state::LinkOption;
 use crate::long_runs::sized;
-use crate::model::action::{Command, SeekAction};
+use crate::model::action::SeekAction;
 use crate::recording::Recording;
 use crate::recording::link::locks::Lock;
 use crate::story::Action;

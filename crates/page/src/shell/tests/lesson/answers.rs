@@ -1,8 +1,9 @@
 //! Tests playback after a learner's action, animated manual deliveries, and answering questions in the ring.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::long_runs;
-use crate::model::action::{Action, Command};
+use crate::model::action::Action;
 use crate::model::msg::Msg;
 use crate::shell::update::{PageTurn, find_page_turn};
 

@@ -1,6 +1,7 @@
 //! Tests what a step offers: the buttons that its solution needs, and no action that it would refuse.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::commands::answers;
 use crate::features::guide;
 use crate::features::lessons::{data, requests};
@@ -9,7 +10,7 @@ use crate::features::search::state::Item;
 use crate::features::stage::menu;
 use crate::lesson::means::{needs_action_buttons, parse_lines};
 use crate::lesson::verdict::verify_code;
-use crate::model::action::{Action, Command, ToolAction};
+use crate::model::action::{Action, ToolAction};
 use crate::model::layout::Tool;
 use crate::model::reply::Reply;
 use crate::script::{self, Line};

@@ -1,8 +1,9 @@
 //! Tests that no learner gets stuck without being told why.
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::lessons::data;
-use crate::model::action::{Command, PageAction, TimeAction};
+use crate::model::action::{PageAction, TimeAction};
 use crate::model::input::Input;
 use crate::sim::statement::ClientId;
 

@@ -2,13 +2,14 @@
 
 use super::*;
 use crate::facts::{self, Activity};
+use crate::features::commands::action::Command;
 use crate::features::guide::{alarm, shows_headline, write_headline};
 use crate::features::lessons::data;
 use crate::features::lessons::requests::{delivery_statements, upcoming};
 use crate::features::lessons::subject::{LogSummary, folds_logs, summarize_logs};
 use crate::features::stage::network;
 use crate::lesson::means::strip_expectations;
-use crate::model::action::{Command, ToolAction};
+use crate::model::action::ToolAction;
 use crate::model::panes::Pane;
 use crate::model::reply::Reply;
 use crate::raft::{Index, Term};

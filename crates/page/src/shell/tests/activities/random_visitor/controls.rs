@@ -10,6 +10,7 @@ use crate::base::selection::Selection;
 use crate::facts::{self, TimeLeft};
 use crate::features::be_a_server::state::PracticeAction;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::action::{Command, FieldAction, QueueAction, UserAction};
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::skip;
 use crate::features::events::state::EventListAction;
@@ -31,10 +32,7 @@ use crate::features::stage::{self, faults, menu, network, schedule};
 use crate::lesson::marks::Namesakes;
 use crate::lesson::means::needs_action_buttons;
 use crate::lesson::pasted::Source;
-use crate::model::action::{
-    Action, Command, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, SeekAction, TimeAction,
-    UserAction,
-};
+use crate::model::action::{Action, LeaveAction, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Role;
 use crate::model::keys::ACTIONS;
 use crate::model::layout::{LibraryTab, Overlay, SurfaceKind, Tool};
