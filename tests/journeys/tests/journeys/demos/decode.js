@@ -1,6 +1,7 @@
 /**
  * Decodes a GIF with the browser's own decoder. For each frame, it returns the duration, the number of pixels that have
- * changed, and the number of pixels in the ring's half that have the colour of term 1.
+ * changed, and the number of pixels in the ring's room that have the colour of term 1. The ring has the whole first slide,
+ * and afterwards the logs are in the right half.
  *
  * @param {Blob} file
  */
@@ -19,9 +20,10 @@ async function describeGif(file) {
     context.drawImage(image, 0, 0);
     const pixels = new Uint32Array(context.getImageData(0, 0, ...size).data.buffer);
     const frame = { millis: image.duration / 1000, changed: 0, leader: 0 };
+    const ringWidth = frameIndex === 0 ? size[0] : size[0] / 2;
     for (let at = 0; at < pixels.length; at++) {
       if (pixels[at] !== shown[at]) frame.changed++;
-      if (pixels[at] === termOne && at % size[0] < size[0] / 2) frame.leader++;
+      if (pixels[at] === termOne && at % size[0] < ringWidth) frame.leader++;
     }
     frames.push(frame);
     shown = pixels;
