@@ -157,7 +157,7 @@ fn colours_are_defined_only_as_tokens() {
         let text = fs::read_to_string(&path).expect("a source file");
         for colour in colours(&text) {
             // An exported picture cannot use the stylesheet, so it has copies of the tokens' colours.
-            let is_allowed = path.ends_with("picture/palette.rs") && known.contains(&colour);
+            let is_allowed = path.ends_with("pictures/palette.rs") && known.contains(&colour);
             assert!(is_allowed, "{} names {colour:?}: that is for tokens.css", path.display());
         }
     }

@@ -357,7 +357,7 @@ fn perform(
         Line::Saved(_) => Err(phrase!("console.real_run").to_string()),
         Line::Help(topic) => help(topic.as_deref()).map(Done::Help),
         Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { .. } | Line::Expect(_) => {
-            unreachable!("the interpreter runs these lines")
+            unreachable!() // the interpreter runs these lines
         }
     }
 }
