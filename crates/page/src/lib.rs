@@ -1,15 +1,6 @@
 //! All logic of the user interface: a message and a model give the next model. No Yew and no browser, so it is tested natively.
 //!
-//! | folder | what it holds |
-//! |---|---|
-//! | `stored` | The forms in which things are stored, whose names never change |
-//! | `base` | Plain values |
-//! | `timeline` | The recording, the playhead, the branches and the job |
-//! | `features` | One folder for each feature, with its state, its actions and its functions |
-//! | `model` | What the features share: the messages, the policy and a handler's context |
-//! | `shell` | All that needs the whole `Model`: routing messages, changing the place, loading, saving and sharing |
-//!
-//! Features use the timeline, and only the shell uses the whole page. `tests/it/layering.rs` enforces that, and refuses an import cycle of more than 20 files.
+//! `ARCHITECTURE.md` has a picture of the folders. `tests/it/layering.rs` enforces it, and refuses an import cycle of more than 20 files.
 //!
 //! | a function that takes | may |
 //! |---|---|
