@@ -12,7 +12,7 @@ const MODES: &str = "is_presenting|is_embedded|is_small|is_blank|is_staged|is_aw
                      is_in_lesson|is_in_lecture|shows_puzzles|is_run_of_figure_2";
 
 /// Lower this number when you remove a test of a mode. Don't raise it.
-const MAX_MODE_TESTS: usize = 219;
+const MAX_MODE_TESTS: usize = 215;
 
 /// Counts the reads of a field or method that `read` matches, outside the tests and the decisions of behaviour.
 fn count_reads(path: &Path, read: &Regex) -> usize {

@@ -13,7 +13,7 @@ use crate::features::lessons::place::Subject;
 use crate::features::lessons::state::LessonState;
 use crate::features::lessons::subject::{self, LogSummary, is_data_empty, summarize_logs};
 use crate::features::story::notes;
-use crate::model::layout::{Narrator, SurfaceKind};
+use crate::model::layout::Narrator;
 use crate::model::page::{Page, RunPage};
 use crate::model::run::Run;
 use crate::raft::message::Message;
@@ -69,15 +69,13 @@ impl SlideSubject {
 
 /// Returns whether the page is a slide. Free play and a "what if" are slides only while the class guesses.
 pub fn is_open(page: &Page) -> bool {
-    page.surface.is_presenting && is_presented_stop(page)
+    page.surface.has_slides() && is_presented_stop(page)
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn is_presented_stop(page: &Page) -> bool {
     let layout = page.layout();
-    if layout.surface != SurfaceKind::Presenting || page.surface.is_small {
-        return false;
-    }
+
     match layout.narrator {
         Some(Narrator::Notes | Narrator::Case) => true,
         Some(Narrator::Lesson) if !page.is_away() => true,
