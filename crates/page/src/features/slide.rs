@@ -75,7 +75,6 @@ pub fn is_open(page: &Page) -> bool {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn is_presented_stop(page: &Page) -> bool {
     let layout = page.layout();
-
     match layout.narrator {
         Some(Narrator::Notes | Narrator::Case) => true,
         Some(Narrator::Lesson) if !page.is_away() => true,

@@ -14,7 +14,8 @@ pub fn check_back(change: &Change) -> Result<(), Violation> {
     if !is_by_control || !has_stayed || after.surface == Surface::Embed {
         return Ok(());
     }
-    let layers: [(&str, fn(&Observation) -> bool); 2] = [
+    type IsOpen = fn(&Observation) -> bool;
+    let layers: [(&str, IsOpen); 2] = [
         ("a dialog", |page| page.has_dialog),
         ("the presenter view", |page| page.surface == Surface::Presenter),
     ];
