@@ -14,6 +14,8 @@ use crate::words::language::phrase;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn asides(page: &RunPage, subject: SlideSubject, send: &Callback<Msg>) -> Html {
     let remark = page.lesson().and_then(|open| slide::split_conclusion(open)?.1);
+    // A remark needs the whole footer.
+    let has_key = remark.is_none() && subject.has_logs() && has_flags(page);
     let send = send.clone();
     html! {
         <>
@@ -22,7 +24,7 @@ pub(crate) fn asides(page: &RunPage, subject: SlideSubject, send: &Callback<Msg>
             } else if let Some(assumed) = lessons::options::describe_for_footer(page) {
                 <p class="slide-aside">{ assumed }</p>
             }
-            if subject.has_logs() && has_flags(page) {
+            if has_key {
                 <p class="slide-key">
                     <svg viewBox="-12 -12 24 24" aria-hidden="true"><path d="M-7 10v-20l16 5-14 6v9z" /></svg>
                     { phrase!("log.line.noop").text() }
