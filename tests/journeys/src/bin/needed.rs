@@ -119,13 +119,25 @@ const COLLECT_COVERAGE: &str = "const [begins, frames, after, done] = arguments;
     return marks.map(([name]) => Number(name.slice(3)));
 })().then(done, error => done(String(error)))";
 
+/// Keeps the pointer on the server at position `rests`, so that its details show during the election.
+const REST_POINTER: &str = "new MutationObserver(() => document.querySelectorAll('[data-server]')[rests]
+    ?.dispatchEvent(new PointerEvent('pointerover', { bubbles: true })))
+    .observe(document, { subtree: true, attributeFilter: ['data-time'] });";
+
 fn main() {
     let file = std::env::args().nth(1).expect("a file to write into");
     long_journey("what the page needs", async move |page: Page| {
         let unasked = json!({ "source": SIMULATE_SPLIT_MODULE });
         page.devtools("Page.addScriptToEvaluateOnNewDocument", unasked).await;
-        let begin = collect_coverage(&page, true).await;
-        let mut soon: BTreeSet<u32> = begin.union(&collect_coverage(&page, false).await).copied().collect();
+        let begin = collect_coverage(&page, Visit::Startup).await;
+        let mut soon: BTreeSet<u32> =
+            begin.union(&collect_coverage(&page, Visit::Election).await).copied().collect();
+        for screen in &SCREENS {
+            // The first server wins the election, and the second follows it.
+            for rests in [0, 1] {
+                soon.extend(visit(&page, screen, Visit::Pointing { rests }, 0).await);
+            }
+        }
         for screen in &SCREENS {
             for (delay, slowdown) in REAL_DEVICES {
                 page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowdown })).await;
@@ -139,19 +151,19 @@ fn main() {
 }
 
 /// Collects coverage over repeated visits until it stops growing, and then in each of the other windows.
-async fn collect_coverage(page: &Page, startup_only: bool) -> BTreeSet<u32> {
+async fn collect_coverage(page: &Page, kind: Visit) -> BTreeSet<u32> {
     let mut needed = BTreeSet::new();
     let (mut quiet, mut visits) = (0, 0);
     while (quiet < MAX_VISITS_WITHOUT_GAIN || visits < MIN_VISITS) && visits < MAX_VISITS {
         let before = needed.len();
-        needed.extend(visit(page, &SCREENS[visits % SCREENS.len()], startup_only, visits).await);
+        needed.extend(visit(page, &SCREENS[visits % SCREENS.len()], kind, visits).await);
         quiet = if needed.len() == before { quiet + 1 } else { 0 };
         visits += 1;
     }
     println!("{} functions; {visits} visits, the last {quiet} of which showed nothing new", needed.len());
     for (size, phone) in OTHER_WINDOWS {
         let screen = Screen { name: "another window", size, phone, presenter_view: false };
-        needed.extend(visit(page, &screen, startup_only, 0).await);
+        needed.extend(visit(page, &screen, kind, 0).await);
     }
     println!("{} functions with the other windows", needed.len());
     needed
@@ -160,16 +172,30 @@ async fn collect_coverage(page: &Page, startup_only: bool) -> BTreeSet<u32> {
 /// Overrules the builder's own language.
 const IN_ENGLISH: &str = "Object.defineProperty(navigator, 'languages', { value: ['en'] });";
 
-/// Returns the regions covered by one visit. It ends after the first frames if `startup_only` is set, and otherwise
-/// shortly after the first election.
-async fn visit(page: &Page, screen: &Screen, startup_only: bool, number: usize) -> Vec<u32> {
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Visit {
+    /// Ends after the first frames.
+    Startup,
+    /// Ends shortly after the first election.
+    Election,
+    /// The same, while the pointer rests on the server at this position.
+    Pointing { rests: usize },
+}
+
+/// Returns the regions covered by one visit.
+async fn visit(page: &Page, screen: &Screen, kind: Visit, number: usize) -> Vec<u32> {
+    let startup_only = kind == Visit::Startup;
     let theme = THEMES[number / OVERRUNS_IN_TEN.len() % THEMES.len()];
     let (frame, late) = (
         FRAME_INTERVALS_MS[number % FRAME_INTERVALS_MS.len()],
         OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],
     );
-    let held = if startup_only { WITHHOLD_SECOND_PART } else { "" };
-    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
+    let extra = match kind {
+        Visit::Startup => WITHHOLD_SECOND_PART.to_owned(),
+        Visit::Election => String::new(),
+        Visit::Pointing { rests } => format!("const rests = {rests}; {REST_POINTER}"),
+    };
+    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {extra} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
     page.emulate_screen(screen, theme).await;
     // An embed starts with the second part already loaded.
