@@ -42,7 +42,7 @@ use crate::timeline::throttled_frame::ThrottledFrame;
 /// 4. The frame, the caption, the lost messages and the operation log describe the player's position.
 ///
 /// A frame is too expensive to make for each of thousands of events. So a [`jump`] restores the invariants only at its end,
-/// and a [batch](Timeline::set_batching) postpones the last one.
+/// and a batch (`set_batching`) postpones the last one.
 ///
 /// The timeline knows no feature. It records its [`Changes`], from which `Run::catch_up` updates them.
 #[derive(Clone)]

@@ -1,4 +1,4 @@
-//! The colours of terms in exported pictures. A test of `raftarium_page::tools::picture::palette` keeps them equal to the page's.
+//! The colours of terms in exported pictures. A test of `raftarium_page::features::pictures::palette` keeps them equal to the page's.
 
 use crate::raft::Term;
 

@@ -11,9 +11,8 @@ use crate::timeline::segment::{self, Segment};
 
 /// Runs `play`, which lets many events happen in the timeline of `owner`.
 ///
-/// Meanwhile, [`Timeline::play`], [`play_event`](Timeline::play_event), [`play_until`](Timeline::play_until) and
-/// [`play_towards`](Timeline::play_towards) move only the player. The rest of the timeline catches up afterwards, or at
-/// a statement or a seek.
+/// Meanwhile, the timeline's `play`, `play_event`, `play_until` and `play_towards` move only the player. The rest of the
+/// timeline catches up afterwards, or at a statement or a seek.
 pub fn jump<T: AsMut<Timeline>, R>(owner: &mut T, play: impl FnOnce(&mut T) -> R) -> R {
     let was_jumping = std::mem::replace(&mut owner.as_mut().is_jumping, true);
     let result = play(owner);
