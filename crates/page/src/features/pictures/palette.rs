@@ -1,4 +1,4 @@
-//! The colours of exported pictures. A test keeps them equal to those of the stylesheets.
+//! The colours of exported pictures. A test keeps them equal to `styles/tokens.css`.
 
 /// The colours of a theme.
 #[derive(Debug, PartialEq, Eq)]
@@ -66,10 +66,7 @@ mod tests {
     use crate::raft::Term;
     use crate::story::colours::term_colours;
 
-    const TOKENS: &str = concat!(
-        include_str!("../../../../../styles/tokens.css"),
-        include_str!("../../../../../styles/logs.css")
-    );
+    const TOKENS: &str = include_str!("../../../../../styles/tokens.css");
 
     #[test]
     fn the_colours_are_those_of_the_stylesheet() {
@@ -80,7 +77,7 @@ mod tests {
         let pairs = [
             ("surface", LIGHT.surface, DARK.surface),
             ("raised", LIGHT.raised, DARK.raised),
-            ("fold", LIGHT.fold, DARK.fold),
+            ("band", LIGHT.fold, DARK.fold),
             ("ink", LIGHT.ink, DARK.ink),
             ("ink-2", LIGHT.ink_2, DARK.ink_2),
             ("ink-3", LIGHT.ink_3, DARK.ink_3),
