@@ -62,7 +62,7 @@ pub struct Props {
     pub quiz: bool,
     #[prop_or_default]
     pub emphasis: Emphasis,
-    /// The counts and clients that stand beside the logs.
+    /// The counts and clients that are drawn beside the logs.
     #[prop_or_default]
     pub notes: Vec<Note>,
     /// Whether *Commands* shows the entries' commands, so that no list needs to.

@@ -83,8 +83,8 @@ impl Demand {
         }
     }
 
-    /// Returns whether a slide's logs stand in for a client, because its latest request is an entry there. A message needs
-    /// its client at the other end, so the ring has the client while one flies.
+    /// Returns whether a slide shows a client in the logs, at the entry of its latest request, and not in the ring.
+    /// While one of the client's messages flies, the client stays in the ring.
     fn leaves_to_logs(&self, id: ClientId, cluster: &Cluster) -> bool {
         let Emphasis { pointing, is_slide, shows_logs, .. } = &self.emphasis;
         let is_wanted =

@@ -95,7 +95,7 @@ impl Ruler<'_> {
             + &write(x, anchor, paint.grey, &words)
     }
 
-    /// Draws the dashed line of a split with its word. The band of the row `above` goes on behind it.
+    /// Draws the dashed line of a split with its word. The band of the row `above` continues behind the line.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn draw_split(&self, above: Stretches, paint: &Paint) -> String {
         let Ruler { left, right, font, .. } = *self;

@@ -1,4 +1,4 @@
-//! Chooses the counts and clients that stand beside the logs.
+//! Chooses the counts and clients that are drawn beside the logs.
 
 use crate::base::emphasis::Emphasis;
 use crate::features::slide::pointing;
