@@ -36,6 +36,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("foreign", &[]),
     ("puzzle", &[]),
     ("decide", &[]),
+    ("written_rule", &[]),
     ("histories", &[]),
     ("why", &[]),
     ("story", &["why"]),

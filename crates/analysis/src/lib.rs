@@ -8,6 +8,7 @@
 //! | `log_file` | Recognises the message log of somebody else's Raft, which `crates/judge` reads. Internal |
 //! | `puzzle` | Reads a table of logs, searches for the runs that can lead to it and follow from it, and writes scripts that confirm the answers. Internal |
 //! | `decide` | The cases of *Be a server*: reads their bank, lets the core answer them, and draws rounds. Internal |
+//! | `written_rule` | Checks a condition of Figure 2 that a learner has written, and looks for a run in which it does harm. Internal |
 //!
 //! What always holds:
 //!
@@ -27,6 +28,7 @@ pub mod search;
 pub mod decide;
 pub mod log_file;
 pub mod puzzle;
+pub mod written_rule;
 
 #[path = "../../../tests/common/fixture.rs"]
 #[cfg(test)]
