@@ -201,6 +201,20 @@ fn hand_ins_keep_their_students_and_their_solutions() {
 }
 
 #[test]
+fn a_lesson_keeps_its_mark_in_a_hand_in_and_as_a_bare_code() {
+    let temporary = tempfile::tempdir().expect("a folder");
+    let saved = temporary.path().join("marks.csv");
+    let codes = fs::read_to_string(folder().join("lessons/codes.txt")).expect("a specimen");
+    let output = raftarium(&["verify", "-", "--marks", saved.to_str().expect("a name")], codes);
+    assert!(
+        output.status.success() && text(&output.stdout).starts_with("lesson:02-leader-election: finished")
+    );
+    let marks = fs::read_to_string(saved).expect("the marks");
+    let rows: Vec<Vec<&str>> = marks.lines().skip(1).map(|row| row.split(',').take(3).collect()).collect();
+    assert_eq!(rows, [["Ana Núñez", "1", "0"], ["Bo", "1", "0"]]);
+}
+
+#[test]
 fn old_histories_keep_their_verdicts() {
     let histories = files("histories");
     assert!(histories.len() >= 2);

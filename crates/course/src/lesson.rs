@@ -1,7 +1,8 @@
 //! Lessons and challenges: texts with scripts, whose answers and goals are judged by running them.
 //!
 //! `docs/lessons.md` describes their format. A [`Stage`] plays their scripts one after another, as one run. A
-//! [`Challenge`] grades a learner's actions, and a [result code](code) lets anyone replay them.
+//! [`Challenge`] grades a learner's actions, and a [result code](code) lets anyone replay them. A
+//! [`checklist`] says when a whole lesson counts.
 //!
 //! The feature `texts` adds parsing ([`markdown`], [`read`]), assembling a [`course`] and [checking](check) it. The
 //! page loads [`data`] that was rendered at build time; only its worker parses texts, to preview drafts.
@@ -9,11 +10,13 @@
 pub mod attempt;
 pub mod breach;
 pub mod challenge;
+pub mod checklist;
 pub mod code;
 mod conversion;
 pub mod data;
 pub mod describe;
 pub mod hand_in;
+pub mod homework;
 pub mod html;
 pub mod marks;
 pub mod means;

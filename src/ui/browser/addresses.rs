@@ -64,8 +64,7 @@ fn is_known(route: &Route, index: &Index) -> bool {
         Target::Round(source) => !matches!(source, Source::Unknown(_)),
         Target::Scenario(id) => Scenario::find_by_id(id).is_some(),
         Target::Lesson { link, homework } => {
-            is_listed(link, index)
-                && homework.challenges.iter().all(|id| is_listed(&Link::challenge(id), index))
+            is_listed(link, index) && homework.items.iter().all(|item| is_listed(&Link::of_item(item), index))
         }
         Target::Plan { plan, step } => {
             plan.is_ok() && step.as_ref().is_none_or(|link| is_listed(link, index))
@@ -99,7 +98,7 @@ mod tests {
     fn every_kind_of_address_is_known_unless_it_names_something_new() {
         let entry =
             |id: &str| IndexEntry { id: id.into(), steps: vec!["old".into()], ..IndexEntry::default() };
-        let index = Index { lessons: vec![entry("a")], challenges: vec![entry("b")] };
+        let index = Index { lessons: vec![entry("a")], challenges: vec![entry("b")], ..Index::default() };
         let run = RunLink::default().encode();
         let mut later = RunLink::default();
         later.run.open.origin.core_version += 1;
@@ -112,6 +111,7 @@ mod tests {
             ("#lesson=a&step=old", "#lesson=a&step=new"),
             ("#challenge=b", "#challenge=a"),
             ("#homework=b", "#homework=b,new"),
+            ("#homework=b,lesson:a", "#homework=b,lesson:b"),
             ("#scenario=crash", "#scenario=new"),
             ("#plan=45", "#plan=60"),
             ("#plan=45&lesson=a&step=old", "#plan=45&lesson=a&step=new"),

@@ -14,6 +14,7 @@ pub(crate) mod list;
 pub(crate) mod options;
 pub(crate) mod practice;
 pub(crate) mod readings;
+mod remaining;
 pub mod review;
 mod slide;
 mod students;
@@ -188,6 +189,8 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
                 if let Some(remark) = at.remark.as_ref().filter(|_| !at.away && !is_told) { <p class="remark">{ scenario_text(remark) }</p> }
                 { feedback }
                 if let Some(server) = lesson_state.offered_close_up().filter(|_| is_told) { { close_up_button(server, send) } }
+                // A task's feedback has these two in its middle.
+                if lesson_state.task().is_none() { { remaining::view(props) }{ homework::hand_in(props) } }
                 if lesson_state.has_ended_plan() {
                     <h3>{ phrase!("plan.summary").text() }</h3>
                     { plan_summary(lesson_state) }

@@ -43,7 +43,9 @@ pub(super) fn view(library_tab: LibraryTab, page: &Page, send: &Callback<Msg>) -
                 <div class="runs">{ backup::view(&page.screen.backup_status, send) }</div>
             </>
         },
-        (LibraryTab::Teaching, Some(results)) => result_codes::view(&page.visitor.marking, results, send),
+        (LibraryTab::Teaching, Some(results)) => {
+            result_codes::view(&page.visitor.marking, &page.visitor.course, results, send)
+        }
         (LibraryTab::Teaching, None) => html! {
             <>
                 { list::view(list::teaching, page, send) }

@@ -11,9 +11,10 @@ use yew::prelude::*;
 use crate::lesson::code::VerifyError;
 use crate::lesson::marks::name_or_number;
 use crate::lesson::pasted::{Place, Unused};
-use crate::lesson::verdict::Confirmed;
+use crate::lesson::verdict::Accepted;
 use crate::script::print_span;
 use crate::ui::browser::dropped_files;
+use crate::ui::state::features::lessons::course::Course;
 use crate::ui::state::features::lessons::{LessonAction, LoadState};
 use crate::ui::state::features::result_codes::state::{Marking, MarksAction, Results};
 use crate::ui::state::model::input::Input;
@@ -25,21 +26,23 @@ use crate::words::language::{Slot, phrase};
 /// More files than this are only counted.
 const MAX_NAMED_FILES: usize = 5;
 
-pub(crate) fn view(marking: &Marking, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
+pub(crate) fn view(marking: &Marking, course: &Course, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
         MarksAction::Show(Some(field.value())).into()
     });
-    let table = match marking.editions() {
-        LoadState::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
-        LoadState::Not | LoadState::Coming => {
-            html! { <p class="loading">{ phrase!("codes.loading").text() }</p> }
+    let table = match (marking.editions(), course.index()) {
+        (LoadState::Here(_), LoadState::Here(_)) => {
+            html! { <Table results={results.clone()} send={send.clone()} /> }
         }
-        LoadState::Failed(why) => html! {
+        (LoadState::Failed(why), _) | (_, LoadState::Failed(why)) => html! {
             <p class="row" role="alert">
                 { phrase!("codes.not_loaded", why = why).to_string() }{ button("btn", phrase!("lesson.try_again").text(), LessonAction::Retry.into(), send) }
             </p>
         },
+        (LoadState::Not | LoadState::Coming, _) | (_, LoadState::Not | LoadState::Coming) => {
+            html! { <p class="loading">{ phrase!("codes.loading").text() }</p> }
+        }
     };
     html! {
         <>
@@ -170,14 +173,17 @@ fn draw_verdicts(Results { roster, judgements, .. }: &Results) -> Html {
     }
 }
 
-fn row(name: String, verdict: &Result<Confirmed, VerifyError>) -> Html {
+fn row(name: String, verdict: &Result<Accepted, VerifyError>) -> Html {
     let cells = match verdict {
-        Ok(Confirmed { challenge, grade }) => html! {
+        Ok(Accepted::Lesson(lesson)) => {
+            html! { <><td>{ phrase!("codes.finished").text() }</td><td colspan="3">{ &lesson.title }</td></> }
+        }
+        Ok(Accepted::Challenge(confirmed)) => html! {
             <>
-                <td title={phrase!("codes.took", time = print_span(grade.took)).to_string()}>{ phrase!("codes.solved").text() }</td>
-                <td>{ &challenge.title }</td>
-                <td>{ grade.actions }</td>
-                <td>{ challenge.par }</td>
+                <td title={phrase!("codes.took", time = print_span(confirmed.grade.took)).to_string()}>{ phrase!("codes.solved").text() }</td>
+                <td>{ &confirmed.challenge.title }</td>
+                <td>{ confirmed.grade.actions }</td>
+                <td>{ confirmed.challenge.par }</td>
             </>
         },
         Err(VerifyError::Failed(why)) => {

@@ -1,4 +1,4 @@
-//! `raftarium verify CODE…`: replays an attempt at a challenge, and reports whether it reached the goal.
+//! `raftarium verify CODE…`: replays each attempt at a challenge, checks each lesson's code, and makes the marks.
 
 mod inputs;
 
@@ -13,9 +13,11 @@ use indicatif::{ProgressBar, ProgressStyle};
 use super::destination::{Destination, Guard};
 use super::lesson::read;
 use super::output::Output;
-use crate::lesson::Challenge;
+use crate::lesson::checklist::Checklist;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
+use crate::lesson::homework::Titled;
+use crate::lesson::json::table_of_contents;
 use crate::lesson::marks::{
     Choices, Judgement, Loss, Marks, Namesakes, Roster, SavedList, choose_columns, find_column,
 };
@@ -32,13 +34,13 @@ pub struct Verify {
     /// Hand-ins or result codes, or files and folders with any number of them, such as mails, a form's export or a ZIP; `-` is the standard input.
     #[arg(required = true, value_name = "CODE")]
     codes: Vec<String>,
-    /// Challenges of your own: a folder of lessons, in place of the course's.
+    /// Lessons and challenges of your own: a folder of lessons, in place of the course's.
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
-    /// Also saves the marks as CSV: a row for each student, and a column for each challenge.
+    /// Also saves the marks as CSV: a row for each student, and a column for each lesson or challenge.
     #[arg(long, value_name = "FILE")]
     marks: Option<PathBuf>,
-    /// The columns of the marks: a homework's link, or challenges with commas between them.
+    /// The columns of the marks: a homework's link, or lessons and challenges with commas between them.
     #[arg(long, value_name = "LINK", requires = "marks")]
     homework: Option<String>,
     /// A column that identifies a student, in a table of codes without a name: its title or its number. Can be repeated.
@@ -65,8 +67,10 @@ pub fn verify(arguments: &Verify) -> ExitCode {
 
 /// Returns the exit status, or what is wrong with the arguments.
 fn verify_class(arguments: &Verify) -> Result<u8, String> {
-    let texts = read_challenges(arguments.lessons.as_deref())?;
+    let texts = read_texts(arguments.lessons.as_deref())?;
     let (course, _) = Course::read(&texts, &Files::new());
+    let lessons: Vec<_> = table_of_contents(&course).lessons.iter().map(Checklist::of).collect();
+    let known = Titled::list(course.editions(), &lessons);
     let inputs = Inputs::read(&arguments.codes, arguments.marks.as_deref())?;
     let class = Class::read(&inputs.sources).map_err(|refusal| describe_refusal(&refusal))?;
     for (place, text) in &class.skipped {
@@ -80,9 +84,9 @@ fn verify_class(arguments: &Verify) -> Result<u8, String> {
         eprintln!("note: {}", escaped(&file.describe()));
     }
     let roster = make_roster(&class, arguments)?;
-    let plan = |path| MarksFile::plan(path, arguments, &course, &texts, &inputs.files, &class, &roster);
+    let plan = |path| MarksFile::plan(path, arguments, &known, &texts, &inputs.files, &class, &roster);
     let marks = arguments.marks.as_deref().map(plan).transpose()?;
-    let judgements = judge_all(&course, &class, &roster);
+    let judgements = judge_all(&course, &lessons, &class, &roster);
     let judgements: Vec<&Judgement> = judgements.iter().map(|judgement| &**judgement).collect();
     report_identical(&class, &roster, &judgements);
     report_concerns(&class, &roster, &judgements);
@@ -146,7 +150,7 @@ fn list_columns(roster: &Roster) -> String {
 }
 
 /// Replays each submission and prints its verdict. A terminal also gets a count.
-fn judge_all(course: &Course, class: &Class, roster: &Roster) -> Vec<Rc<Judgement>> {
+fn judge_all(course: &Course, lessons: &[Checklist], class: &Class, roster: &Roster) -> Vec<Rc<Judgement>> {
     let sheets = course.challenges.iter().chain(&course.earlier_editions);
     let editions: Vec<_> = sheets.map(|sheet| (&sheet.challenge, &sheet.task.means)).collect();
     let style = ProgressStyle::with_template(BAR_STYLE).expect("the template is valid");
@@ -157,8 +161,8 @@ fn judge_all(course: &Course, class: &Class, roster: &Roster) -> Vec<Rc<Judgemen
     let origins = class.list_origins();
     for (position, original) in class.list_originals().into_iter().enumerate() {
         let known = judgements.get(original).cloned();
-        let judgement =
-            known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, &class.submissions[position])));
+        let judgement = known
+            .unwrap_or_else(|| Rc::new(Judgement::new(&editions, lessons, &class.submissions[position])));
         let line = describe_verdict(&judgement, origins[position], roster.get_name(position));
         if shares_terminal {
             bar.suspend(|| {
@@ -181,7 +185,7 @@ fn describe_verdict(judgement: &Judgement, origin: &str, name: &str) -> String {
         who += &format!(" [{name}]");
     }
     escaped(&match &judgement.verdict {
-        Ok(confirmed) => format!("{confirmed}{who}"),
+        Ok(accepted) => format!("{accepted}{who}"),
         Err(VerifyError::Failed(why)) => format!("refused: {why}{who}"),
         Err(VerifyError::OtherVersion(why)) => format!("{why}{who}"),
     })
@@ -192,14 +196,14 @@ struct MarksFile<'a> {
     destination: Destination,
     /// The list that is in the file; `None` if there is none, or `--force` allows losing it.
     earlier: Option<(&'a Path, SavedList)>,
-    columns: Vec<&'a Challenge>,
+    columns: Vec<&'a Titled>,
 }
 
 impl<'a> MarksFile<'a> {
     fn plan(
         path: &'a Path,
         arguments: &Verify,
-        course: &'a Course,
+        known: &'a [Titled],
         texts: &Files,
         inputs: &[PathBuf],
         class: &Class,
@@ -211,8 +215,7 @@ impl<'a> MarksFile<'a> {
                 list_columns(roster)
             ));
         }
-        let editions: Vec<_> = course.editions().collect();
-        let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), class)?;
+        let columns = choose_columns(known, arguments.homework.as_deref().unwrap_or_default(), class)?;
         let lessons = arguments.lessons.iter().flat_map(|folder| texts.keys().map(|name| folder.join(name)));
         let mut guard = Guard::new(inputs.iter().cloned().chain(lessons), arguments.force);
         let mut earlier = None;
@@ -272,11 +275,11 @@ fn report_students(marks: &Marks) {
     }
 }
 
-/// Points out the valid codes that today's challenges wouldn't accept, on the standard error.
+/// Points out the valid codes that today's lessons and challenges wouldn't give, on the standard error.
 fn report_concerns(class: &Class, roster: &Roster, judgements: &[&Judgement]) {
     for (position, (submission, judgement)) in class.submissions.iter().zip(judgements).enumerate() {
-        if let Some(concern) = &judgement.concern {
-            let text = concern.describe(submission.challenge()).to_string();
+        if let (Some(concern), Some(item)) = (&judgement.concern, submission.item()) {
+            let text = concern.describe(&item.to_string()).to_string();
             eprintln!("note: {} {}", escaped(&text), name_code(roster, position));
         }
     }
@@ -295,7 +298,7 @@ fn report_identical(class: &Class, roster: &Roster, judgements: &[&Judgement]) {
     let groups = roster.group_identical(class, judgements);
     for group in &groups {
         let names: Vec<String> = group.iter().map(|position| name_code(roster, *position)).collect();
-        let challenge = escaped(class.submissions[group[0]].challenge());
+        let challenge = class.submissions[group[0]].item().map(|item| escaped(item.id())).unwrap_or_default();
         eprintln!("note: identical codes for {challenge}: {}", names.join(" "));
     }
     if !groups.is_empty() {
@@ -303,12 +306,15 @@ fn report_identical(class: &Class, roster: &Roster, judgements: &[&Judgement]) {
     }
 }
 
-/// Returns the texts of a folder, or else the built-in challenges.
-fn read_challenges(folder: Option<&Path>) -> Result<Files, String> {
+/// Returns the texts of a folder, or else the built-in lessons and challenges.
+fn read_texts(folder: Option<&Path>) -> Result<Files, String> {
     match folder {
         Some(folder) => read(folder),
         None => {
-            Ok(challenges().map(|(name, text)| (format!("challenges/{name}.md"), text.to_owned())).collect())
+            const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+            let lessons = LESSONS.iter().map(|(name, text)| (format!("{name}/lesson.md"), *text));
+            let challenges = challenges().map(|(name, text)| (format!("challenges/{name}.md"), text));
+            Ok(lessons.chain(challenges).map(|(path, text)| (path, text.to_owned())).collect())
         }
     }
 }

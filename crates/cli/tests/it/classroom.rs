@@ -56,7 +56,7 @@ fn a_row_with_a_short_or_missing_code_is_refused() {
 
 fn hand_in(identity: &str, browser_mark: u64) -> String {
     let sender = Sender { identity: identity.into(), browser_mark };
-    HandIn { sender, challenges: vec![("elect-s3".into(), Some(CODE.into()))] }.print()
+    HandIn { sender, items: vec![("elect-s3".into(), Some(CODE.into()))] }.print()
 }
 
 #[test]

@@ -57,10 +57,16 @@ pub struct LessonSummary {
 }
 
 /// A [`Step`] in the table of contents.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepSummary {
     pub id: String,
     pub title: String,
+    /// Whether it has no question, task or challenge.
+    #[serde(default, rename = "read", skip_serializing_if = "is_default")]
+    pub is_reading: bool,
+    /// The id of its challenge, if it is one.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub challenge: Option<String>,
 }
 
 /// A [`Challenge`] in the table of contents.

@@ -20,12 +20,12 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use serde::{Deserialize, Serialize};
 
 use super::code::checksum;
+use super::homework::{Item, MAX_ITEMS};
 
 pub(super) const BEGIN: &str = "raftwork0x";
 pub(super) const END: &str = "x0raftend";
 pub(super) const TAG_LETTERS: usize = 4;
 pub const MAX_IDENTITY_CHARS: usize = 100;
-pub const MAX_CHALLENGES: usize = 200;
 
 const VERSION: u8 = 1;
 const COMPRESSION_LEVEL: u8 = 9;
@@ -46,8 +46,9 @@ pub struct Sender {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct HandIn {
     pub sender: Sender,
-    /// The name of each challenge of the homework, with its result code, or `None` if it isn't solved.
-    pub challenges: Vec<(String, Option<String>)>,
+    /// The name of each [`Item`] of the homework, with its code, or `None` if it isn't solved.
+    #[serde(rename = "challenges")]
+    pub items: Vec<(String, Option<String>)>,
 }
 
 /// Why a hand-in can't be read.
@@ -63,7 +64,7 @@ pub(super) enum Unreadable {
 
 /// The version, the browser's mark and the identity.
 type Head = (u8, [u8; 8], String);
-/// Each challenge's name and the bytes of its result code, which are empty if it isn't solved.
+/// Each item's name and the bytes of its code, which are empty if it isn't solved.
 type Body = Vec<(String, Vec<u8>)>;
 
 impl HandIn {
@@ -82,7 +83,7 @@ impl HandIn {
 
     fn pack_body(&self) -> Vec<u8> {
         let mut body = Body::new();
-        for (name, code) in &self.challenges {
+        for (name, code) in &self.items {
             let letters = code.as_ref().and_then(|code| code.split_once('.')).map_or("", |(_, rest)| rest);
             body.push((name.clone(), URL_SAFE_NO_PAD.decode(letters).unwrap_or_default()));
         }
@@ -103,7 +104,7 @@ impl HandIn {
             return Err(Unreadable::Newer);
         }
         let (sender, packed) = split_head(content).ok_or_else(damaged)?;
-        Ok(HandIn { sender, challenges: unpack_body(packed).ok_or_else(damaged)? })
+        Ok(HandIn { sender, items: unpack_body(packed).ok_or_else(damaged)? })
     }
 }
 
@@ -138,17 +139,18 @@ fn split_head(content: &[u8]) -> Option<(Sender, &[u8])> {
 fn unpack_body(packed: &[u8]) -> Option<Vec<(String, Option<String>)>> {
     let bytes = decompress_to_vec_with_limit(packed, packed.len() * MAX_EXPANSION).ok()?;
     let body: Body = postcard::from_bytes(&bytes).ok()?;
-    if body.len() > MAX_CHALLENGES {
+    if body.len() > MAX_ITEMS {
         return None;
     }
-    let mut challenges: Vec<(String, _)> = Vec::new();
+    let mut items: Vec<(String, _)> = Vec::new();
     for (name, bytes) in body {
         // Each challenge is replayed once, however often a forged hand-in lists it.
-        if challenges.iter().any(|(known, _)| *known == name) {
+        if items.iter().any(|(known, _)| *known == name) {
             continue;
         }
-        let code = (!bytes.is_empty()).then(|| format!("{name}.{}", URL_SAFE_NO_PAD.encode(bytes)));
-        challenges.push((name, code));
+        let code = (!bytes.is_empty())
+            .then(|| format!("{}.{}", Item::parse(&name).id(), URL_SAFE_NO_PAD.encode(bytes)));
+        items.push((name, code));
     }
-    Some(challenges)
+    Some(items)
 }

@@ -68,8 +68,14 @@ pub fn preview(texts: &str) -> String {
     json!({ "faults": faults.collect::<Vec<_>>(), "files": files }).to_string()
 }
 
-fn table_of_contents(course: &Course) -> data::Contents {
-    let step = |step: &Step| data::StepSummary { id: step.id.clone(), title: step.title.text.clone() };
+/// Returns the content of `index.json`.
+pub fn table_of_contents(course: &Course) -> data::Contents {
+    let step = |step: &Step| data::StepSummary {
+        id: step.id.clone(),
+        title: step.title.text.clone(),
+        is_reading: matches!(step.part, Part::Read),
+        challenge: if let Part::Challenge(id) = &step.part { Some(id.text.clone()) } else { None },
+    };
     let lesson = |lesson: &Lesson| data::LessonSummary {
         id: lesson.id.clone(),
         title: lesson.title.clone(),

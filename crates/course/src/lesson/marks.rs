@@ -1,4 +1,4 @@
-//! Turns a class's verdicts into a list of marks, with a row for each student and a column for each challenge.
+//! Turns a class's verdicts into a list of marks, with a row for each student and a column for each lesson or challenge.
 //!
 //! The [`Roster`] says who the students are. It needs no verdicts, so a question for the teacher comes before any replay.
 
@@ -17,9 +17,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use percent_encoding::percent_decode_str;
 
+use super::checklist::{Checklist, is_lesson_code};
 use super::code::VerifyError;
+use super::homework::{Item, Titled};
 use super::pasted::{Author, Class, Submission, Unused};
-use super::verdict::{Confirmed, verify_code};
+use super::verdict::{Accepted, verify_code, verify_lesson_code};
 use super::{Challenge, Means};
 use crate::script::error::escaped;
 use crate::words::join_sentences;
@@ -38,7 +40,7 @@ const JOINER: &str = " · ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
-    /// The titles of the challenges.
+    /// The titles of the lessons and challenges.
     pub titles: Vec<String>,
     /// The students, the codes that nobody can be given, and the mails, folders and rows without a hand-in.
     pub rows: Vec<Row>,
@@ -56,9 +58,9 @@ pub struct Row {
     /// The identity in a form that namesakes share; empty for codes that nobody can be given.
     pub key: String,
     pub namesakes: Namesakes,
-    /// One mark for each challenge.
+    /// One mark for each title.
     pub marks: Vec<Mark>,
-    /// The titles of the challenges that aren't solved; empty for codes that nobody can be given.
+    /// The titles of the lessons and challenges that aren't solved; empty for codes that nobody can be given.
     pub missing: String,
     /// What the teacher should check; empty if there is nothing.
     pub remarks: String,
@@ -83,7 +85,7 @@ pub struct Row {
     cells: BTreeMap<usize, String>,
 }
 
-/// A student's result in one challenge. Better results sort first, and the best one counts.
+/// A student's result in one lesson or challenge. Better results sort first, and the best one counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
     /// `submission` is the code's position among all submissions.
@@ -91,33 +93,53 @@ pub enum Mark {
         actions: usize,
         submission: usize,
     },
+    /// A lesson counts. It has no solution to play.
+    Finished,
     /// The code comes from another version, in which it plays differently.
     Undecided,
     Refused,
     Missing,
 }
 
+impl Mark {
+    pub fn counts(self) -> bool {
+        matches!(self, Mark::Solved { .. } | Mark::Finished)
+    }
+}
+
 /// The outcome of replaying a submission.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judgement {
-    pub verdict: Result<Confirmed, VerifyError>,
-    /// Why today's challenge wouldn't accept the code, although it is valid.
+    pub verdict: Result<Accepted, VerifyError>,
+    /// Why today's lesson or challenge wouldn't give the code, although it is valid.
     pub concern: Option<Concern>,
 }
 
 impl Judgement {
     /// Replays a submission. Of the editions of a challenge, today's comes first.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn new(editions: &[(&Challenge, &Means)], submission: &Submission) -> Judgement {
+    pub fn new(
+        editions: &[(&Challenge, &Means)],
+        lessons: &[Checklist],
+        submission: &Submission,
+    ) -> Judgement {
         let refuse = |why| Judgement { verdict: Err(VerifyError::Failed(why)), concern: None };
         let code = match submission {
             Submission::Code(code) => code,
             Submission::Missing => return refuse(phrase!("codes.no_code").to_string()),
             Submission::Unreadable(why) => return refuse(why.clone()),
         };
+        if is_lesson_code(code) {
+            let verdict = verify_lesson_code(lessons, code);
+            let is_outdated = verdict.as_ref().is_ok_and(|lesson| lesson.make_code() != *code);
+            return Judgement {
+                verdict: verdict.map(|lesson| Accepted::Lesson(Titled::of_lesson(lesson))),
+                concern: is_outdated.then_some(Concern::OtherExercises),
+            };
+        }
         let verdict = verify_code(editions.iter().map(|(challenge, _)| *challenge), code);
         let concern = verdict.as_ref().ok().and_then(|it| Concern::find(editions.iter().copied(), code, it));
-        Judgement { verdict, concern }
+        Judgement { verdict: verdict.map(|it| Accepted::Challenge(Box::new(it))), concern }
     }
 
     fn is_fine(&self) -> bool {
@@ -126,27 +148,30 @@ impl Judgement {
 
     fn to_mark(&self, submission: usize) -> Mark {
         match &self.verdict {
-            Ok(confirmed) => Mark::Solved { actions: confirmed.grade.actions, submission },
+            Ok(Accepted::Challenge(confirmed)) => {
+                Mark::Solved { actions: confirmed.grade.actions, submission }
+            }
+            Ok(Accepted::Lesson(_)) => Mark::Finished,
             Err(VerifyError::OtherVersion(_)) => Mark::Undecided,
             Err(VerifyError::Failed(_)) => Mark::Refused,
         }
     }
 }
 
-/// Returns the challenges of `homework`, which is a link to a homework or a challenge, or a list of names. If that is
-/// empty, returns the challenges that any hand-in or code names.
+/// Returns the items of `homework`, which is a link to a homework, a challenge or a lesson, or a list of names. If that is
+/// empty, returns the items that any hand-in or code names.
 ///
 /// # Errors
-/// If the homework has a challenge that isn't among `editions`.
+/// If the homework has an item that isn't among `known`.
 pub fn choose_columns<'a>(
-    editions: &[&'a Challenge],
+    known: &'a [Titled],
     homework: &str,
     class: &Class,
-) -> Result<Vec<&'a Challenge>, String> {
-    let find = |id: &str| editions.iter().copied().find(|challenge| challenge.id == id);
+) -> Result<Vec<&'a Titled>, String> {
+    let find = |item: Item| known.iter().find(|titled| titled.item == item);
     let link = percent_decode_str(homework).decode_utf8_lossy();
-    let list =
-        link.split_once("homework=").or(link.split_once("challenge=")).map_or(&*link, |(_, list)| list);
+    let named = ["homework=", "challenge=", "lesson="].iter().find_map(|key| link.split_once(key));
+    let list = named.map_or(&*link, |(_, list)| list);
     let list = list.split(['&', '?']).next().unwrap_or_default();
     let mut columns = Vec::new();
     for word in list.split(|letter: char| letter.is_whitespace() || ",;，".contains(letter)) {
@@ -155,28 +180,26 @@ pub fn choose_columns<'a>(
             letter.is_ascii_punctuation() && !"-_".contains(letter) || letter == '。'
         });
         if !id.is_empty() {
+            let found = find(Item::parse(id)).or_else(|| find(Item::Lesson(id.into())));
             columns.push(
-                find(id).ok_or_else(|| phrase!("codes.homework.unknown", name = escaped(id)).to_string())?,
+                found.ok_or_else(|| phrase!("codes.homework.unknown", name = escaped(id)).to_string())?,
             );
         }
     }
     if columns.is_empty() {
-        let named = class
-            .assigned
-            .iter()
-            .map(String::as_str)
-            .chain(class.submissions.iter().map(Submission::challenge));
+        let named =
+            class.assigned.iter().cloned().chain(class.submissions.iter().filter_map(Submission::item));
         columns.extend(named.filter_map(find));
     }
     let mut seen = BTreeSet::new();
-    columns.retain(|challenge| seen.insert(&challenge.id));
+    columns.retain(|column| seen.insert(&column.item));
     Ok(columns)
 }
 
 impl Marks {
     /// Makes the list. `judgements` has one item for each of the class's submissions.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn new(columns: &[&Challenge], class: &Class, roster: &Roster, judgements: &[&Judgement]) -> Marks {
+    pub fn new(columns: &[&Titled], class: &Class, roster: &Roster, judgements: &[&Judgement]) -> Marks {
         let remarks = Remarks::new(class, roster, judgements, columns);
         let mut rows = Vec::new();
         // The row of each origin; `None` if several rows have it.
@@ -199,7 +222,7 @@ impl Marks {
                 Some(None) | None => unused.push(file.clone()),
             }
         }
-        let titles = columns.iter().map(|challenge| challenge.title.clone()).collect();
+        let titles = columns.iter().map(|column| column.title.clone()).collect();
         Marks { titles, rows, pasted_titles: roster.titles.clone(), unused }
     }
 
@@ -231,7 +254,7 @@ impl Marks {
 
 impl Row {
     fn new(
-        columns: &[&Challenge],
+        columns: &[&Titled],
         class: &Class,
         student: &Student,
         judgements: &[&Judgement],
@@ -239,13 +262,15 @@ impl Row {
     ) -> Row {
         let mut marks = Vec::new();
         let mut missing = Vec::new();
-        for challenge in columns {
-            let attempts =
-                student.submissions.iter().filter(|at| class.submissions[**at].challenge() == challenge.id);
+        for column in columns {
+            let attempts = student
+                .submissions
+                .iter()
+                .filter(|at| class.submissions[**at].item().as_ref() == Some(&column.item));
             let best = attempts.map(|at| (!judgements[*at].is_fine(), judgements[*at].to_mark(*at))).min();
             let mark = best.map_or(Mark::Missing, |(_, mark)| mark);
-            if !matches!(mark, Mark::Solved { .. }) && !student.name.is_empty() {
-                missing.push(challenge.title.as_str());
+            if !mark.counts() && !student.name.is_empty() {
+                missing.push(column.title.as_str());
             }
             marks.push(mark);
         }
@@ -278,7 +303,7 @@ impl Row {
     }
 
     pub fn count_solved(&self) -> usize {
-        self.marks.iter().filter(|mark| matches!(mark, Mark::Solved { .. })).count()
+        self.marks.iter().filter(|mark| mark.counts()).count()
     }
 }
 

@@ -33,6 +33,7 @@ use std::sync::Arc;
 
 use super::code::Code;
 use super::hand_in::Sender;
+use super::homework::Item;
 use crate::raft::Micros;
 use crate::words::language::{Phrase, phrase};
 pub(super) use origin::Origin;
@@ -98,8 +99,8 @@ pub struct Class {
     /// The lines without a code, around tables and in the lists of nameless codes. A student may be among them.
     pub skipped: Vec<(Place, String)>,
     pub unused: Vec<Unused>,
-    /// The challenges that the hand-ins list, whether solved or not.
-    pub(super) assigned: Vec<String>,
+    /// The lessons and challenges that the hand-ins list, whether solved or not.
+    pub(super) assigned: Vec<Item>,
     pub(super) entries: Vec<Entry>,
     pub(super) tables: Vec<Heading>,
 }
@@ -212,9 +213,9 @@ impl Submission {
         self.code().is_some_and(|code| Code::read(code).is_ok_and(|code| code.end.0.0 > SLOW_SOLUTION.0))
     }
 
-    /// Returns the name of the challenge, with which the code begins; empty if there is no code.
-    pub fn challenge(&self) -> &str {
-        self.code().and_then(|code| code.split('.').next()).unwrap_or_default()
+    /// Returns the lesson or challenge that the code names; `None` if there is no code.
+    pub fn item(&self) -> Option<Item> {
+        self.code().map(Item::of_code)
     }
 }
 

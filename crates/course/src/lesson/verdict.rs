@@ -2,11 +2,14 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use super::checklist::{self, Checklist};
 use super::code::{Code, VerifyError};
+use super::homework::Titled;
 use super::{Challenge, Grade};
 use crate::recording::CORE;
 use crate::script::error::escaped;
 use crate::script::print_span;
+use crate::words::language::phrase;
 
 /// A result code that reaches its goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,6 +17,26 @@ pub struct Confirmed {
     /// The edition for which the code was made.
     pub challenge: Challenge,
     pub grade: Grade,
+}
+
+/// What a valid code stands for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Accepted {
+    Challenge(Box<Confirmed>),
+    Lesson(Titled),
+}
+
+/// Returns the lesson of an intact code. The code may be for another edition, so that an edit costs nobody their mark.
+///
+/// # Errors
+/// If the code is damaged, or its lesson isn't among these.
+pub fn verify_lesson_code<'a>(lessons: &'a [Checklist], code: &str) -> Result<&'a Checklist, VerifyError> {
+    let id = code.split('.').next().unwrap_or_default();
+    if !checklist::is_intact(code) {
+        return Err(VerifyError::Failed(phrase!("codes.lesson.damaged", name = escaped(id)).to_string()));
+    }
+    let unknown = || VerifyError::Failed(phrase!("codes.lesson.unknown", name = escaped(id)).to_string());
+    lessons.iter().find(|lesson| lesson.id == id).ok_or_else(unknown)
 }
 
 /// Replays a code in the edition of the challenge for which it was made.
@@ -58,6 +81,17 @@ pub(super) fn find_edition<'a>(
 /// Returns "1 action" or "3 actions".
 pub(crate) fn describe_actions(count: usize) -> String {
     if count == 1 { "1 action".into() } else { format!("{count} actions") }
+}
+
+impl Display for Accepted {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            Accepted::Challenge(confirmed) => confirmed.fmt(f),
+            Accepted::Lesson(lesson) => {
+                write!(f, "{}: finished, as the student's browser reports", lesson.item)
+            }
+        }
+    }
 }
 
 impl Display for Confirmed {

@@ -25,6 +25,7 @@ pub mod own_run;
 pub mod place;
 pub mod presenter;
 pub mod progress;
+pub mod remaining;
 pub mod renaming;
 pub mod requests;
 pub mod show;

@@ -5,9 +5,11 @@ pub mod state;
 
 use std::rc::Rc;
 
+use crate::features::lessons::course::Course;
 use crate::features::lessons::state::LoadState;
 use crate::features::result_codes::state::{Marking, MarksAction, Results};
 use crate::lesson::data::ALL_CHALLENGES;
+use crate::lesson::homework::Titled;
 use crate::lesson::marks::{Choices, Judgement, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{Class, Rejection, Source, decode_utf8};
 use crate::model::context::{Context, Request};
@@ -203,8 +205,10 @@ pub(crate) fn load_editions(marking: &mut Marking, cx: &mut Context) {
 
 /// Judges the next batch of codes, and makes the list of marks after the last one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn judge_next(marking: &mut Marking) {
-    let (Some(results), LoadState::Here(sheets)) = (&mut marking.open, &marking.editions) else {
+pub(crate) fn judge_next(marking: &mut Marking, course: &Course) {
+    let (Some(results), LoadState::Here(sheets), LoadState::Here(index)) =
+        (&mut marking.open, &marking.editions, course.index())
+    else {
         return;
     };
     let Results { homework, class, roster, judgements, marks, .. } = Rc::make_mut(results);
@@ -214,16 +218,17 @@ pub(crate) fn judge_next(marking: &mut Marking) {
         let known = judgements.get(original).cloned();
         let submission = &class.submissions[original];
         let ends_batch = known.is_none() && submission.is_slow();
-        judgements.push(known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, submission))));
+        judgements
+            .push(known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, &index.checklists, submission))));
         if ends_batch {
             break;
         }
     }
     *marks = None;
     if judgements.len() == class.submissions.len() && !judgements.is_empty() && !roster.needs_choice {
-        let challenges: Vec<_> = editions.iter().map(|(challenge, _)| *challenge).collect();
+        let known = Titled::list(sheets.iter().map(|sheet| &sheet.challenge), &index.checklists);
         let judgements: Vec<&Judgement> = judgements.iter().map(|judgement| &**judgement).collect();
-        let columns = choose_columns(&challenges, homework, class);
+        let columns = choose_columns(&known, homework, class);
         *marks = Some(columns.map(|columns| Marks::new(&columns, class, roster, &judgements)));
     }
 }
@@ -240,13 +245,13 @@ pub fn update(marking: &mut Marking, cx: &mut Context, action: MarksAction) {
             results.unread_files.clear();
         }),
         MarksAction::SetHomework(homework) => {
-            choose(marking, &|results| results.homework.clone_from(&homework))
+            choose(marking, cx, &|results| results.homework.clone_from(&homework))
         }
-        MarksAction::ToggleColumn(id) => choose(marking, &|results| {
+        MarksAction::ToggleColumn(id) => choose(marking, cx, &|results| {
             let ticked = results.roster.columns.iter().filter(|column| column.is_ticked != (column.id == id));
             results.choices.columns = ticked.map(|column| column.id.clone()).collect();
         }),
-        MarksAction::ToggleJoin(key) => choose(marking, &|results| {
+        MarksAction::ToggleJoin(key) => choose(marking, cx, &|results| {
             let joined = &mut results.choices.joined;
             match joined.iter().position(|known| *known == key) {
                 Some(position) => _ = joined.remove(position),
@@ -254,9 +259,9 @@ pub fn update(marking: &mut Marking, cx: &mut Context, action: MarksAction) {
             }
         }),
         MarksAction::AddAlias { alias, name } => {
-            choose(marking, &|results| results.choices.aliases.push((alias.clone(), name.clone())));
+            choose(marking, cx, &|results| results.choices.aliases.push((alias.clone(), name.clone())));
         }
-        MarksAction::RemoveAliases(key) => choose(marking, &|results| {
+        MarksAction::RemoveAliases(key) => choose(marking, cx, &|results| {
             if let Some(Ok(marks)) = &results.marks {
                 results.choices.separate(marks, &key);
             }
@@ -275,11 +280,11 @@ pub fn update(marking: &mut Marking, cx: &mut Context, action: MarksAction) {
 }
 
 /// Changes how the marks are made, and makes them again from the same verdicts.
-fn choose(marking: &mut Marking, change: &dyn Fn(&mut Results)) {
+fn choose(marking: &mut Marking, cx: &Context, change: &dyn Fn(&mut Results)) {
     let Some(results) = &mut marking.open else { return };
     let results = Rc::make_mut(results);
     change(results);
     results.roster = Rc::new(Roster::new(&results.class, &results.choices));
     results.opened = None;
-    judge_next(marking);
+    judge_next(marking, &cx.visitor.course);
 }

@@ -133,7 +133,7 @@ fn update(model: &mut Model, input: Input) {
             update_course(model, |model| model.with_course(|course, cx| review::begin_day(course, cx, day)))
         }
         Input::HomeworkShown(random) => model.effects.push(students::load(&model.visitor.course, random)),
-        Input::JudgeNext => result_codes::judge_next(&mut model.visitor.marking),
+        Input::JudgeNext => result_codes::judge_next(&mut model.visitor.marking, &model.visitor.course),
         // `receive` handles these.
         Input::PointAt(_) | Input::Hover { .. } | Input::SmallScreen(_) | Input::StorageChanged => {}
     }

@@ -64,7 +64,7 @@ pub fn update(model: &mut Model, action: LessonAction) {
 
 /// Opens what a link leads to, as a part of this homework. With `None`, the open homework goes on.
 pub fn open(model: &mut Model, link: Link, homework: Option<Homework>) {
-    let begins_homework = homework.as_ref().is_some_and(|homework| !homework.challenges.is_empty());
+    let begins_homework = homework.as_ref().is_some_and(|homework| !homework.items.is_empty());
     let open = model.page().lesson();
     let homework = homework.or_else(|| Some(open?.homework().clone())).unwrap_or_default();
     let is_open = open.is_some_and(|lesson| {

@@ -18,6 +18,9 @@ pub struct StepBookmark {
     pub picked: Option<Vec<ServerId>>,
     pub hints: usize,
     pub has_played_solution: bool,
+    /// Whether the learner had seen the answer or the solution before their own.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub was_revealed: bool,
     /// The position in the step's segment; `None` for its end.
     pub position: Option<Position>,
     pub is_playing: bool,

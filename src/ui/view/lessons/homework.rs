@@ -4,18 +4,23 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::lesson::hand_in::MAX_IDENTITY_CHARS;
+use crate::lesson::homework::Item;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::lessons::draw_random_number;
 use crate::ui::browser::{clipboard, shared_url};
+use crate::ui::state::features::lessons::course::Course;
 use crate::ui::state::features::lessons::data::IndexEntry;
-use crate::ui::state::features::lessons::homework::{count_solved, get_identity, make_hand_in};
+use crate::ui::state::features::lessons::homework::{
+    Status, count_solved, find_place, get_identity, list_statuses, make_hand_in,
+};
 use crate::ui::state::features::lessons::link::{Homework, MAX_LABEL_CHARS};
-use crate::ui::state::features::lessons::state::HandInAction;
+use crate::ui::state::features::lessons::state::{HandInAction, LessonAction};
 use crate::ui::state::features::share::assignment::append_locks;
 use crate::ui::state::features::share::dialog::describe_copy;
 use crate::ui::state::model::input::Input;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button;
-use crate::ui::view::lessons::{Props, students};
+use crate::ui::view::lessons::{Props, list, students};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -24,14 +29,15 @@ const LOCKS: [Lock; 2] = [Lock::Hints, Lock::Solutions];
 
 #[derive(Properties, PartialEq)]
 pub(super) struct FormProps {
+    pub lessons: Vec<IndexEntry>,
     pub challenges: Vec<IndexEntry>,
     pub is_open: bool,
 }
 
-/// Draws a checkbox for each challenge, and the link that leads through the chosen ones.
+/// Draws a checkbox for each lesson and challenge, and the link that leads through the chosen ones.
 #[component]
-pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Html {
-    let chosen = use_state(Vec::<String>::new);
+pub(super) fn HomeworkForm(FormProps { lessons, challenges, is_open }: &FormProps) -> Html {
+    let chosen = use_state(Vec::<Item>::new);
     let locks = use_state(|| LOCKS.into_iter().fold(Locks::default(), Locks::with));
     let lock_boxes = LOCKS.map(|lock| {
         let mut toggled = *locks;
@@ -43,7 +49,7 @@ pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Htm
     let setter = label.setter();
     let oninput =
         move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
-    let homework = Homework { challenges: (*chosen).clone(), label: (*label).clone() };
+    let homework = Homework { items: (*chosen).clone(), label: (*label).clone() };
     let link = shared_url() + &append_locks(&homework.fragment(), *locks);
     html! {
         <details class="homework-form" open={*is_open}>
@@ -53,7 +59,8 @@ pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Htm
                 { with_gap(phrase!("homework.public").text()) }
                 <a href="lessons/teaching.html#challenges-of-your-own" target="_blank" rel="noopener">{ phrase!("homework.own").text() }</a>
             </p>
-            <ol>{ for challenges.iter().map(|listed| challenge_box(listed, &chosen)) }</ol>
+            { draw_boxes(phrase!("course.lessons").text(), lessons, Item::Lesson, &chosen) }
+            { draw_boxes(phrase!("course.challenges").text(), challenges, Item::Challenge, &chosen) }
             <p class="row">{ for lock_boxes }</p>
             <label class="identity">{ phrase!("homework.ask").text() }
                 <input type="text" maxlength={MAX_LABEL_CHARS.to_string()} placeholder={phrase!("homework.name").text()} value={homework.label} {oninput} />
@@ -65,27 +72,45 @@ pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Htm
     }
 }
 
-fn challenge_box(listed: &IndexEntry, chosen: &UseStateHandle<Vec<String>>) -> Html {
-    let position = chosen.iter().position(|id| *id == listed.id);
+fn draw_boxes(
+    heading: &str,
+    list: &[IndexEntry],
+    to_item: fn(String) -> Item,
+    chosen: &UseStateHandle<Vec<Item>>,
+) -> Html {
+    html! {
+        if !list.is_empty() {
+            <h3>{ heading }</h3>
+            <ol>{ for list.iter().map(|listed| draw_box(listed, &to_item(listed.id.clone()), chosen)) }</ol>
+        }
+    }
+}
+
+fn draw_box(listed: &IndexEntry, item: &Item, chosen: &UseStateHandle<Vec<Item>>) -> Html {
+    let position = chosen.iter().position(|other| other == item);
     let mut toggled = (**chosen).clone();
-    toggled.retain(|id| *id != listed.id);
-    toggled.extend(position.is_none().then(|| listed.id.clone()));
+    toggled.retain(|other| other != item);
+    toggled.extend(position.is_none().then(|| item.clone()));
     let setter = chosen.setter();
+    let facts = match item {
+        Item::Lesson(_) => phrase!("course.minutes", n = listed.weight),
+        Item::Challenge(_) => phrase!("course.level", n = listed.weight, par = listed.par),
+    };
     html! {
         <li><label>
-            <input type="checkbox" value={listed.id.clone()} checked={position.is_some()} onchange={move |_| setter.set(toggled.clone())} />
+            <input type="checkbox" value={item.to_string()} checked={position.is_some()} onchange={move |_| setter.set(toggled.clone())} />
             <i>{ for position.map(|position| position + 1) }</i><b>{ &listed.title }</b>
-            <span>{ phrase!("course.level", n = listed.weight, par = listed.par).to_string() }</span>
+            <span>{ facts.to_string() }</span>
         </label></li>
     }
 }
 
-/// Draws the hand-in, if the open challenge is part of a homework.
+/// Draws the hand-in, if the open lesson or challenge is part of a homework.
 pub(super) fn hand_in(props: &Props) -> Html {
     html! { if props.lesson_state.homework_position().is_some() { <HandIn ..props.clone() /> } }
 }
 
-/// Draws the field that asks who the student is, and their code. It is folded while they work on a challenge.
+/// Draws the field that asks who the student is, and their code. It is folded until what is open is solved.
 #[component]
 fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
     let report = send.clone();
@@ -93,7 +118,7 @@ fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
     let homework = lesson_state.homework();
     let solved = count_solved(homework, course);
     let is_solved =
-        lesson_state.link().to_challenge().is_some_and(|id| course.progress().solution(id).is_some());
+        lesson_state.homework_position().is_some_and(|position| course.is_solved(&homework.items[position]));
     // Folding it again would hide the field from the student who has just taken over.
     let was_solved = use_mut_ref(|| false);
     *was_solved.borrow_mut() |= is_solved;
@@ -129,13 +154,15 @@ fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
                 { button::button("btn", phrase!("homework.save").text(), HandInAction::Save.into(), send) }
             </CopyField>
         },
-        None if solved == 0 => html! { <p class="facts">{ phrase!("homework.unsolved").text() }</p> },
+        None if homework.items.iter().all(|item| course.find_code(item).is_none()) => {
+            html! { <p class="facts">{ phrase!("homework.unsolved").text() }</p> }
+        }
         None => html! { <p class="facts">{ phrase!("homework.unnamed").text() }</p> },
     };
     html! {
         <details class="hand-in" ref={node} open={is_open}>
             <summary>
-                { phrase!("homework.hand_in", n = solved, all = homework.challenges.len()).to_string() }
+                { phrase!("homework.hand_in", n = solved, all = homework.items.len()).to_string() }
                 if !identity.trim().is_empty() { { format!(" · {identity}") } }
             </summary>
             <label class="identity"><span>{ label }</span>
@@ -144,8 +171,26 @@ fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
             </label>
             { students::view(course, send) }
             { code }
+            // A challenge has the homework's items as its stops, but a lesson has its own steps.
+            if lesson_state.lesson().is_some() {
+                <ol class="homework-items">{ for list_statuses(homework, course).iter().map(|it| draw_status(it, course, send)) }</ol>
+            }
         </details>
     }
+}
+
+/// Draws an item of the homework as a button that goes on with it.
+fn draw_status(
+    Status { item, title, is_solved, .. }: &Status,
+    course: &Course,
+    send: &Callback<Msg>,
+) -> Html {
+    let state = match item {
+        Item::Lesson(id) => list::describe_progress(id, course),
+        Item::Challenge(_) => is_solved.then(|| phrase!("codes.solved").to_string()),
+    };
+    let open = LessonAction::Open(find_place(item, course));
+    html! { <li>{ button::button("link-button", title, open.into(), send) }if let Some(state) = state { { " · " }{ state } }</li> }
 }
 
 #[derive(Properties, PartialEq)]

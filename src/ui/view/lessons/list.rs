@@ -2,8 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::lesson::homework::Item;
 use crate::ui::state::features::lecture::plan::{FIRST_LESSON, PLANS};
 use crate::ui::state::features::lecture::state::LectureAction;
+use crate::ui::state::features::lessons::course::Course;
 use crate::ui::state::features::lessons::data::{Index, IndexEntry};
 use crate::ui::state::features::lessons::link::Link;
 use crate::ui::state::features::lessons::progress::Progress;
@@ -42,7 +44,7 @@ pub(crate) fn lessons(index: &Index, page: &Page, send: &Callback<Msg>) -> Html 
         <>
             { review::offers(&page.visitor.course, send) }
             <p>{ phrase!("course.each_lesson").text() }</p>
-            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, page.visitor.course.progress())) }</ol>
+            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &page.visitor.course)) }</ol>
             { students::view(&page.visitor.course, send) }
             { backup::view(&page.screen.backup_status, send) }
             <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>
@@ -70,7 +72,7 @@ pub(crate) fn teaching(index: &Index, page: &Page, send: &Callback<Msg>) -> Html
             </p>
             { for PLANS.iter().filter(|_| has_plans(index)).map(|(minutes, _)| plan(*minutes, send)) }
             // A link can't name the challenges of a draft, which are only in this browser.
-            if !page.visitor.course.has_drafts() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={page.screen.shows_homework_form} /> }
+            if !page.visitor.course.has_drafts() { <HomeworkForm lessons={index.lessons.clone()} challenges={index.challenges.clone()} is_open={page.screen.shows_homework_form} /> }
             { drafts::open_folder_section() }
         </>
     }
@@ -100,14 +102,29 @@ fn plan(minutes: u8, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn lesson(position: usize, listed: &IndexEntry, progress: &Progress) -> Html {
-    let seen = listed.steps.iter().filter(|step| progress.of(&listed.id, step).is_some()).count();
-    let all = listed.steps.len();
-    let state = match seen {
-        0 => phrase!("course.minutes", n = listed.weight).to_string(),
-        seen if seen == all => phrase!("course.all_steps").text().into(),
-        seen => phrase!("course.seen", n = seen, all = all).to_string(),
+/// Says how much of a lesson counts; `None` if the learner hasn't begun it.
+pub(super) fn describe_progress(lesson: &str, course: &Course) -> Option<String> {
+    if course.is_solved(&Item::Lesson(lesson.into())) {
+        return Some(phrase!("course.finished").to_string());
+    }
+    let steps = &course.find_checklist(lesson).filter(|_| course.progress().has_begun(lesson))?.steps;
+    let n = steps.len() - course.list_missing(lesson).len();
+    let state = match steps.iter().all(|step| step.is_reading) {
+        true => phrase!("course.seen", n = n, all = steps.len()),
+        false => phrase!("course.right", n = n, all = steps.len()),
     };
+    Some(state.to_string())
+}
+
+fn lesson(position: usize, listed: &IndexEntry, course: &Course) -> Html {
+    let progress = course.progress();
+    // A learner who has been through the lesson goes on at what is missing.
+    let has_opened_all = listed.steps.iter().all(|step| progress.of(&listed.id, step).is_some());
+    let missing = course.list_missing(&listed.id);
+    let link =
+        Link::lesson(&listed.id, missing.first().filter(|_| has_opened_all).map(|step| step.id.as_str()));
+    let state = describe_progress(&listed.id, course)
+        .unwrap_or_else(|| phrase!("course.minutes", n = listed.weight).to_string());
     let state = match progress.missed().filter(|(lesson, _)| *lesson == listed.id).count() {
         0 => state,
         missed => phrase!("practice.count_missed", state = state, n = missed).to_string(),
@@ -116,7 +133,7 @@ fn lesson(position: usize, listed: &IndexEntry, progress: &Progress) -> Html {
         listed.for_builders.then(|| html! { <small>{ phrase!("course.people_who").text() }</small> });
     html! {
         <li key={listed.id.clone()}>
-            <a href={Link::lesson(&listed.id, None).fragment()}><i>{ position + 1 }</i><b>{ &listed.title }{ for builders }</b><span>{ state }</span></a>
+            <a href={link.fragment()}><i>{ position + 1 }</i><b>{ &listed.title }{ for builders }</b><span>{ state }</span></a>
         </li>
     }
 }

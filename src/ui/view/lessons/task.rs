@@ -21,7 +21,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::lessons::controls::{TaskControls, statement_button};
 use crate::ui::view::lessons::dial::Slider;
-use crate::ui::view::lessons::{Props, button, homework, prose};
+use crate::ui::view::lessons::{Props, button, homework, prose, remaining};
 use crate::words::language::{Phrase, phrase};
 
 /// Draws the goal, and under it the controls that the learner needs.
@@ -64,7 +64,7 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
     let challenge = props.lesson_state.sheet().map(|sheet| &sheet.challenge);
     let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
     let earlier = challenge.map(|challenge| earlier_solution(challenge, props));
-    let verdict = html! { <>{ verdict(task, challenge, props) }{ for earlier }{ homework::hand_in(props) }{ next_challenge(props) }</> };
+    let verdict = html! { <>{ verdict(task, challenge, props) }{ for earlier }{ remaining::view(props) }{ homework::hand_in(props) }{ next_challenge(props) }</> };
     let help = html! {
         <>
             if at.solution != SolutionState::Closed { <pre>{ strip_expectations(&task.solution).trim_end().to_owned() }</pre> }
@@ -81,10 +81,11 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
 fn next_challenge(props: &Props) -> Html {
     let lesson_state = &props.lesson_state;
     let is_solved = matches!(lesson_state.at().reached, Some(Ok(_)));
+    let is_free = !lesson_state.is_in_lecture() && lesson_state.homework_position().is_none();
     let Some(next) = props
         .course
         .next_challenge(lesson_state)
-        .filter(|_| is_solved && lesson_state.lesson().is_some() && !lesson_state.is_in_lecture())
+        .filter(|_| is_solved && lesson_state.lesson().is_some() && is_free)
     else {
         return html! {};
     };

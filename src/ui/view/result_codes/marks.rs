@@ -1,4 +1,4 @@
-//! The list of marks: a row for each student, and a column for each challenge.
+//! The list of marks: a row for each student, and a column for each lesson or challenge.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -64,6 +64,7 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
                 </table>
             </div>
             <p>{ phrase!("codes.identical.note").text() }</p>
+            if marks.rows.iter().any(|row| row.marks.contains(&Mark::Finished)) { <p>{ phrase!("codes.lesson.note").text() }</p> }
         </>
     }
 }
@@ -86,6 +87,7 @@ fn draw_row(row: &Row, marks: &Marks, opened: Option<usize>, send: &Callback<Msg
             let onclick = send_on_click(MarksAction::OpenSolution(submission).into(), send);
             html! { <td><button class="btn" {id} aria-label={label} {onclick}>{ text }</button></td> }
         }
+        Mark::Finished => html! { <td>{ phrase!("codes.finished").text() }</td> },
         Mark::Undecided => html! { <td>{ phrase!("codes.undecided").text() }</td> },
         Mark::Refused => html! { <td class="refused">{ phrase!("codes.refused").text() }</td> },
         Mark::Missing => {

@@ -124,7 +124,7 @@ fn settings_and_progress_are_kept() {
         page.press_key("ArrowUp").await;
         page.wait_until("document.querySelector('#command').value === 'GET city'").await;
         page.eval::<()>("location.hash = '#lessons'", vec![]).await;
-        page.wait_for_text("2 of 8 steps").await;
+        page.wait_for_text("1 of 8 right").await;
         page.click_button("Practice").await;
         page.wait_until("document.querySelector('a[href=\"#puzzle=7\"]')").await;
 

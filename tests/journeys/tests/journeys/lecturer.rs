@@ -77,7 +77,7 @@ fn a_dropped_progress_file_is_imported() {
         run_drop_script(&page, DROP_A_FILE, vec![json!("raftarium progress.txt"), json!(text)]).await;
         wait_until_shown(&page, "Imported.").await;
         page.send_shortcut("n").await;
-        wait_until_shown(&page, "1 of 8 steps").await;
+        wait_until_shown(&page, "1 of 8 right").await;
     });
 }
 

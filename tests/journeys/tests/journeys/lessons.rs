@@ -45,7 +45,7 @@ fn a_lesson_can_be_completed_by_keyboard() {
         page.wait_for("the goal", async |page| page.text().await.contains("You did it").then_some(())).await;
         page.open_stops().await;
         page.click_button("All lessons").await;
-        page.wait_for("progress", async |page| page.text().await.contains("4 of 8 steps").then_some(()))
+        page.wait_for("progress", async |page| page.text().await.contains("2 of 8 right").then_some(()))
             .await;
     });
 }
@@ -108,6 +108,42 @@ fn homework_is_handed_in_under_a_name_and_gets_its_marks() {
         page.click_element(".mark-list .join").await;
         page.wait_for_text("You joined 3 rows").await;
         page.wait_for_text("2 students.").await;
+    });
+}
+
+#[test]
+fn a_lesson_in_homework_counts_once_its_skipped_question_is_answered() {
+    journey("a lesson as homework", async |page: Page| {
+        let address = page.address().await;
+        // The first and the last step are left to do.
+        let right = ["a-candidate-asks-for-votes", "why-a-majority", "make-one-lead", "what-became-of-s1"];
+        let mut progress = "# Progress in the lessons of Raftarium\n".to_owned();
+        for step in right.iter().chain(&["question-1", "question-2"]) {
+            progress += &format!("step 02-leader-election {step} right\n");
+        }
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.eval::<()>(&DROP_FILES.replace("mail.eml", "progress.txt"), vec![json!(progress)]).await;
+        page.wait_for_text("Imported.").await;
+        let homework = "#homework=lesson:02-leader-election&lesson=02-leader-election&step=challenge";
+        page.navigate(&format!("{address}{homework}")).await;
+        page.wait_for_text("Let S3 start an election").await;
+        skip_to_the_end(&page).await;
+        page.send_shortcut("3").await;
+        page.send_shortcut("t").await;
+        page.wait_for_text("Solved").await;
+        page.wait_for_text("0 of 1 solved").await;
+        page.click_element(".remaining button").await;
+        wait_for_heading(&page, "Nobody leads yet").await;
+        skip_to_the_end(&page).await;
+        page.click_button("S3").await;
+        page.wait_for_text("1 of 1 solved").await;
+        page.eval::<()>("document.querySelector('.hand-in input').focus()", vec![]).await;
+        page.type_text("Ann").await;
+        page.wait_for_text("this code for “Ann”").await;
+        let code: String =
+            page.eval("return document.querySelector('.hand-in textarea').value", vec![]).await;
+        page.navigate(&format!("{address}#verify={code}")).await;
+        page.wait_for_text("✓ Finished").await;
     });
 }
 

@@ -14,13 +14,15 @@ use crate::words::language::{Phrase, phrase};
 /// How often the goal is checked while time passes.
 const CHECK_INTERVAL: Micros = Micros::millis(2);
 
-/// Why today's challenge wouldn't accept a valid code's actions.
+/// Why today's lesson or challenge wouldn't give a valid code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Concern {
     /// The code is for an earlier edition, and its actions miss today's goal.
     MissedGoal,
     /// The code has this statement, which today's challenge forbids.
     BrokenLimit(String),
+    /// The code is for an edition of a lesson with other questions or tasks.
+    OtherExercises,
 }
 
 impl Concern {
@@ -45,6 +47,7 @@ impl Concern {
         let title = title.to_owned();
         match self {
             Concern::MissedGoal => phrase!("codes.remark.goal", title = title),
+            Concern::OtherExercises => phrase!("codes.remark.exercises", title = title),
             Concern::BrokenLimit(line) => phrase!("codes.remark.limit", title = title, line = line.clone()),
         }
     }

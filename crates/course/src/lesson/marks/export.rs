@@ -61,7 +61,7 @@ impl Row {
         let solved = self.count_solved().to_string();
         let mut cells = vec![self.name.as_str()];
         cells.extend(self.marks.iter().map(|mark| match mark {
-            Mark::Solved { .. } => "1",
+            Mark::Solved { .. } | Mark::Finished => "1",
             Mark::Undecided => "?",
             Mark::Refused | Mark::Missing => "0",
         }));

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::roster::{Namesakes, Roster, Student};
 use super::spelling::list_plain_words;
 use super::{Judgement, MAX_LISTED_NAMES, name_or_number, similar};
-use crate::lesson::Challenge;
 use crate::lesson::code::VerifyError;
+use crate::lesson::homework::{Item, Titled};
 use crate::lesson::pasted::{Author, Class, Entry, Submission};
+use crate::lesson::verdict::Accepted;
 use crate::words::join_sentences;
 use crate::words::language::{Phrase, Slot, phrase};
 
@@ -15,7 +16,7 @@ pub(super) struct Remarks<'a> {
     class: &'a Class,
     roster: &'a Roster,
     judgements: &'a [&'a Judgement],
-    columns: &'a [&'a Challenge],
+    columns: &'a [&'a Titled],
     similar: Vec<BTreeSet<usize>>,
     /// The groups of submissions with the same code.
     identical: Vec<Vec<usize>>,
@@ -28,7 +29,7 @@ impl<'a> Remarks<'a> {
         class: &'a Class,
         roster: &'a Roster,
         judgements: &'a [&'a Judgement],
-        columns: &'a [&'a Challenge],
+        columns: &'a [&'a Titled],
     ) -> Remarks<'a> {
         let identical = roster.group_identical(class, judgements);
         let mut group_of = BTreeMap::new();
@@ -135,9 +136,9 @@ impl<'a> Remarks<'a> {
     }
 
     fn describe_concerns(&self, student: &Student) -> Vec<Phrase> {
-        let challenge = |position: &usize| self.class.submissions[*position].challenge();
+        let item = |position: &usize| self.class.submissions[*position].item();
         let fine = student.submissions.iter().filter(|position| self.judgements[**position].is_fine());
-        let solved: BTreeSet<&str> = fine.map(challenge).collect();
+        let solved: BTreeSet<Option<Item>> = fine.map(item).collect();
         let mut remarks = Vec::new();
         let mut seen = BTreeSet::new();
         for position in &student.submissions {
@@ -149,8 +150,7 @@ impl<'a> Remarks<'a> {
             let remark = concern.describe(title);
             if seen.insert(remark.to_string()) {
                 remarks.push(remark);
-                remarks
-                    .extend(solved.contains(challenge(position)).then(|| phrase!("codes.remark.other_code")));
+                remarks.extend(solved.contains(&item(position)).then(|| phrase!("codes.remark.other_code")));
             }
         }
         remarks
@@ -176,9 +176,13 @@ impl<'a> Remarks<'a> {
         remarks
     }
 
-    /// Returns today's title of the challenge that a submission solves; `None` if the submission isn't confirmed.
+    /// Returns today's title of the lesson or challenge of a submission; `None` if the submission isn't confirmed.
     fn find_title(&self, submission: usize) -> Option<&str> {
-        let own = &self.judgements[submission].verdict.as_ref().ok()?.challenge;
-        Some(&self.columns.iter().copied().find(|today| today.id == own.id).unwrap_or(own).title)
+        let own = match self.judgements[submission].verdict.as_ref().ok()? {
+            Accepted::Challenge(confirmed) => &confirmed.challenge.title,
+            Accepted::Lesson(lesson) => &lesson.title,
+        };
+        let item = self.class.submissions[submission].item()?;
+        Some(self.columns.iter().find(|today| today.item == item).map_or(own, |today| &today.title))
     }
 }

@@ -10,7 +10,7 @@ use super::columns::{Column, Grid, make_key};
 use super::spelling::fold;
 use super::{Judgement, MAX_LISTED_NAMES};
 use crate::lesson::pasted::{Author, Class, Entry, shorten};
-use crate::lesson::verdict::Confirmed;
+use crate::lesson::verdict::Accepted;
 
 /// There are hardly any other solutions as short as one with this number of actions.
 const MAX_OBVIOUS_ACTIONS: usize = 2;
@@ -150,25 +150,26 @@ impl Roster {
     }
 
     /// Returns the groups of confirmed submissions that have the same code, with one submission for each student who has it.
-    /// It leaves out a solution to which there is hardly any alternative, so that honest students share it too.
+    /// It leaves out a solution to which there is hardly any alternative, so that honest students share it too, and
+    /// lessons, whose code is the same for everybody.
     pub fn group_identical(&self, class: &Class, judgements: &[&Judgement]) -> Vec<Vec<usize>> {
         let mut seen = BTreeSet::new();
         let mut groups: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         let mut solvers: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
         for (position, original) in class.list_originals().into_iter().enumerate() {
-            if judgements[position].verdict.is_ok() && seen.insert((original, self.owners[position])) {
+            if let Ok(Accepted::Challenge(confirmed)) = &judgements[position].verdict
+                && seen.insert((original, self.owners[position]))
+            {
                 groups.entry(original).or_default().push(position);
-                solvers
-                    .entry(class.submissions[position].challenge())
-                    .or_default()
-                    .insert(self.owners[position]);
+                solvers.entry(&confirmed.challenge.id).or_default().insert(self.owners[position]);
             }
         }
         let is_obvious = |group: &[usize]| {
-            let Ok(Confirmed { challenge, grade }) = &judgements[group[0]].verdict else { return false };
-            let solvers = solvers[class.submissions[group[0]].challenge()].len();
+            let Ok(Accepted::Challenge(confirmed)) = &judgements[group[0]].verdict else { return false };
+            let solvers = solvers[confirmed.challenge.id.as_str()].len();
+            let actions = confirmed.grade.actions;
             let is_usual = group.len() >= MIN_USUAL_GROUP && 4 * group.len() > 3 * solvers;
-            grade.actions <= MAX_OBVIOUS_ACTIONS || is_usual && grade.actions <= challenge.par
+            actions <= MAX_OBVIOUS_ACTIONS || is_usual && actions <= confirmed.challenge.par
         };
         groups.into_values().filter(|group| group.len() > 1 && !is_obvious(group)).collect()
     }

@@ -2,8 +2,10 @@
 
 use super::*;
 use crate::lesson::code::Code;
+use crate::lesson::data::StepSummary;
 use crate::lesson::hand_in::{HandIn, Sender};
 use crate::lesson::pasted::Source;
+use crate::lesson::verdict::Confirmed;
 use crate::lesson::{Goal, Grade, Passage, Stage};
 use crate::raft::Micros;
 
@@ -37,8 +39,8 @@ fn code(letter: char, actions: usize) -> String {
 
 fn hand_in(identity: &str, browser_mark: u64, solved: &[(char, usize)]) -> String {
     let find = |letter| solved.iter().find(|it| it.0 == letter).map(|(_, actions)| code(letter, *actions));
-    let challenges = vec![("elect-s3".into(), find('A')), ("hand-over".into(), find('B'))];
-    HandIn { sender: Sender { identity: identity.into(), browser_mark }, challenges }.print()
+    let items = vec![("elect-s3".into(), find('A')), ("hand-over".into(), find('B'))];
+    HandIn { sender: Sender { identity: identity.into(), browser_mark }, items }.print()
 }
 
 /// Reads texts in which each `#A` and `#B` stands for another solution of that challenge.
@@ -69,15 +71,23 @@ fn mark(texts: &[&str], choices: &Choices) -> Marks {
         let confirm = |challenge: &Challenge| {
             let code = submission.code().unwrap();
             let grade = Grade { actions: code[code.len() - 4..].parse().unwrap(), took: Micros(0) };
-            Confirmed { challenge: challenge.clone(), grade }
+            Accepted::Challenge(Box::new(Confirmed { challenge: challenge.clone(), grade }))
         };
-        let confirmed = challenges.iter().find(|it| it.id == submission.challenge()).map(confirm);
+        let confirmed = challenges
+            .iter()
+            .find(|it| Some(Item::Challenge(it.id.clone())) == submission.item())
+            .map(confirm);
         Judgement { verdict: confirmed.ok_or(VerifyError::Failed(String::new())), concern: None }
     };
     let judgements = Vec::from_iter(class.submissions.iter().map(judge));
     let roster = Roster::new(&class, choices);
     assert!(!roster.needs_choice, "{texts:?}");
-    Marks::new(&Vec::from_iter(&challenges), &class, &roster, &Vec::from_iter(&judgements))
+    Marks::new(
+        &Vec::from_iter(&Titled::list(challenges.iter(), &[])),
+        &class,
+        &roster,
+        &Vec::from_iter(&judgements),
+    )
 }
 
 /// Returns each student's name and solved challenges, with a `?` if another row may be the same person.
@@ -304,13 +314,16 @@ fn two_mails_with_nameless_codes_never_become_one_student_unnoticed() {
 
 #[test]
 fn a_homework_is_read_from_any_link_or_from_the_hand_ins() {
-    let challenges = list_challenges();
+    let lesson = Checklist { id: "votes".into(), ..Checklist::default() };
+    let known = Titled::list(list_challenges().iter(), &[lesson]);
     let class = read(&[&hand_in("Ann", 1, &[('B', 1)])]);
     let ids = |link| {
-        let columns = choose_columns(&Vec::from_iter(&challenges), link, &class).unwrap();
-        Vec::from_iter(columns.iter().map(|challenge| challenge.id.as_str())).join(" ")
+        let columns = choose_columns(&known, link, &class).unwrap();
+        Vec::from_iter(columns.iter().map(|column| column.item.to_string())).join(" ")
     };
     assert_eq!(ids(""), "elect-s3 hand-over");
+    assert_eq!(ids("#homework=lesson%3Avotes,elect-s3&lesson=votes"), "lesson:votes elect-s3");
+    assert_eq!([ids("votes"), ids("#lesson=votes&step=a")], ["lesson:votes"; 2]);
     assert_eq!(ids("https://x.org/?lang=es#challenge=hand-over&locks=hints"), "hand-over");
     for link in [
         "#homework=hand-over%2celect-s3",
@@ -319,6 +332,44 @@ fn a_homework_is_read_from_any_link_or_from_the_hand_ins() {
     ] {
         assert_eq!(ids(link), "hand-over elect-s3");
     }
+}
+
+#[test]
+fn a_lesson_is_marked_from_a_hand_in_or_a_bare_code_and_in_any_edition() {
+    let step = |id: &str| StepSummary { id: id.into(), title: id.into(), is_reading: false, challenge: None };
+    // A challenge has the same id.
+    let earlier = Checklist { id: "elect-s3".into(), title: "Votes".into(), steps: vec![step("a")] };
+    let today = [Checklist { steps: vec![step("a"), step("b")], ..earlier.clone() }];
+    let code = today[0].make_code();
+    let hand_in = |identity: &str, browser_mark, code| {
+        let items = vec![("lesson:elect-s3".into(), code), ("elect-s3".into(), None)];
+        HandIn { sender: Sender { identity: identity.into(), browser_mark }, items }.print()
+    };
+    let unknown = Checklist { id: "other".into(), ..earlier.clone() }.make_code();
+    let class = read(&[
+        &hand_in("Ann", 1, Some(code.clone())),
+        &hand_in("Bo", 2, Some(earlier.make_code())),
+        &hand_in("Cy", 3, None),
+        &format!("Dee: {code}\nEd: {}\nFlo: {unknown}", code.replace("s3", "s4")),
+    ]);
+    let judgements = Vec::from_iter(class.submissions.iter().map(|it| Judgement::new(&[], &today, it)));
+    let known = Titled::list(list_challenges().iter(), &today);
+    let columns = choose_columns(&known, "", &class).unwrap();
+    let roster = Roster::new(&class, &Choices::default());
+    let table = Marks::new(&columns, &class, &roster, &Vec::from_iter(&judgements)).to_table();
+    let rows = Vec::from_iter(table.iter().map(|row| row[..4].join(",")));
+    let expected = [
+        "Name,Lesson: Votes,Elect S3,Solved",
+        "Ann,1,0,1",
+        "Bo,1,0,1",
+        "Cy,0,0,0",
+        "Dee,1,0,1",
+        "Ed,0,0,0",
+        "Flo,0,0,0",
+    ];
+    assert_eq!(rows, expected);
+    assert_eq!([&table[1][5], &table[4][5]], ["", ""], "everybody has the same code");
+    assert!(table[2][5].contains("other questions or tasks"), "{}", table[2][5]);
 }
 
 #[test]

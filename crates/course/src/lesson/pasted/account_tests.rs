@@ -227,7 +227,7 @@ fn a_forged_hand_in_gets_few_replays() {
             (name(n), Some(code.print()))
         };
         let sender = Sender { identity: "Eve".into(), browser_mark: 1 };
-        let text = HandIn { sender, challenges: (0..200).map(slow).collect() }.print();
+        let text = HandIn { sender, items: (0..200).map(slow).collect() }.print();
         Class::read([&unpack("", text)]).unwrap().submissions.iter().filter_map(Submission::code).count()
     };
     assert_eq!(count_replays(|_| "elect-s3".into()), 1);

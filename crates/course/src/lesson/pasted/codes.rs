@@ -5,6 +5,7 @@ use std::ops::Range;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
+use crate::lesson::checklist;
 use crate::lesson::code::{Code, MAX_CODE_BYTES};
 
 /// Minimum number of characters after the dot in a code.
@@ -67,13 +68,18 @@ fn join_pieces<'a>(first: &'a str, rest: impl Iterator<Item = Word<'a>>) -> Opti
         if code.len() > MAX_CODE_BYTES {
             break;
         }
-        if may_be_whole(&code) && is_code(&code) && Code::read_bare(&code).is_ok() {
+        if is_whole(&code) && is_code(&code) {
             return Some((code, count));
         }
     }
     // A sentence may follow a full stop without a space.
     let is_prose = first.split_once(".A").is_some_and(|(_, rest)| rest.chars().all(char::is_lowercase));
     (is_code(first) && !is_prose).then(|| (first.to_owned(), 1))
+}
+
+/// Returns whether a code's checksum fits.
+fn is_whole(code: &str) -> bool {
+    checklist::is_intact(code) || may_be_whole(code) && Code::read_bare(code).is_ok()
 }
 
 /// Returns whether a code's bytes end as every recording does: with a slash and a number. That is much quicker than its checksum.

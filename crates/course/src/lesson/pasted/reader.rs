@@ -13,6 +13,7 @@ use super::{
 };
 use crate::lesson::code::Code;
 use crate::lesson::hand_in::{HandIn, Unreadable};
+use crate::lesson::homework;
 use crate::script::plain_text::{NotText, accept_decoded};
 use crate::words::language::phrase;
 
@@ -93,7 +94,12 @@ impl Context<'_> {
 impl Reader {
     fn note_challenges(&mut self, part: &Part) {
         let mut note = |hand_in: &Result<HandIn, Unreadable>| {
-            self.assigned.extend(hand_in.iter().flat_map(|it| &it.challenges).map(|(name, _)| name.clone()));
+            self.assigned.extend(
+                hand_in
+                    .iter()
+                    .flat_map(|it| &it.items)
+                    .map(|(name, _)| homework::Item::parse(name).id().to_owned()),
+            );
         };
         match &part.content {
             Content::Text { text, .. } => {
@@ -342,8 +348,8 @@ impl Reader {
             return self.class.entries.push(Entry { place, origin: origin.clone(), author, submissions });
         }
         let mut codes = Vec::new();
-        for (name, code) in &hand_in.challenges {
-            self.class.assigned.push(name.clone());
+        for (name, code) in &hand_in.items {
+            self.class.assigned.push(homework::Item::parse(name));
             codes.extend(code.clone().map(|code| self.admit(code, origin, &place)));
         }
         if codes.is_empty() {

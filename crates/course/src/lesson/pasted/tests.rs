@@ -10,7 +10,7 @@ pub(super) const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoy
 
 pub(super) fn hand_in(identity: &str) -> String {
     let challenges = vec![("elect-s3".into(), Some(CODE.into())), ("hand-over".into(), None)];
-    HandIn { sender: Sender { identity: identity.into(), browser_mark: 7 }, challenges }.print()
+    HandIn { sender: Sender { identity: identity.into(), browser_mark: 7 }, items: challenges }.print()
 }
 
 fn read(text: &str) -> Result<Class, Refusal> {
@@ -48,7 +48,7 @@ fn a_hand_in_is_one_word_and_keeps_its_codes() {
     assert!(code.chars().all(|letter| letter.is_ascii_alphanumeric()), "{code}");
     let class = read(&code).unwrap();
     assert_eq!(class.submissions, [Submission::Code(CODE.into())]);
-    assert_eq!(class.assigned, ["elect-s3", "hand-over"]);
+    assert_eq!(class.assigned, ["elect-s3", "hand-over"].map(crate::lesson::homework::Item::parse));
     assert_eq!(
         class.entries[0].author,
         Author::Sender(Sender { identity: "José 李".into(), browser_mark: 7 })
@@ -59,7 +59,7 @@ fn a_hand_in_is_one_word_and_keeps_its_codes() {
 fn a_very_repetitive_solution_can_be_read_back() {
     let code = format!("elect-s3.{}", "AAAA".repeat(5_000));
     let sender = Sender { identity: "Ann".into(), browser_mark: 7 };
-    let text = HandIn { sender, challenges: vec![("elect-s3".into(), Some(code.clone()))] }.print();
+    let text = HandIn { sender, items: vec![("elect-s3".into(), Some(code.clone()))] }.print();
     assert_eq!(read(&text).unwrap().submissions, [Submission::Code(code)]);
 }
 

@@ -28,7 +28,10 @@ pub(crate) fn keep(lesson: &Rc<LessonState>, run: &Run, cx: &mut Context) {
     }
     let mut judged = lesson.clone();
     let played = play_to_end(&mut judged, run, cx);
-    if is_beaten(&judged, cx) {
+    // A solution that was copied would count when the step opens again.
+    let is_copied =
+        judged.at.reached.is_some() && !sync::can_count(&judged) && !sync::has_counted(lesson, cx);
+    if is_copied || is_beaten(&judged, cx) {
         forget(lesson, cx);
     } else if sync::count_actions(run.timeline.player(), lesson) > 0 || !run.commands.queue().is_empty() {
         let key = cx.visitor.course.attempt_key(lesson);
@@ -98,10 +101,12 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn hand_over(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Role::Lesson(lesson) = role else { return };
+    Rc::make_mut(lesson).given_answers.clear();
     if lesson.is_staged() {
         let at = &mut Rc::make_mut(lesson).at;
         at.hints = 0;
         let sequel = steps::restart(at);
+        at.was_revealed = false;
         steps::carry_out(lesson, run, cx, sequel);
         request_resume(lesson, cx);
     }

@@ -33,6 +33,7 @@ pub fn write(lesson: &LessonState, run: &Run) -> StepBookmark {
         picked: at.picked.as_ref().map(|picked| picked.iter().copied().collect()),
         hints: at.hints,
         has_played_solution: at.solution == SolutionState::Played,
+        was_revealed: at.is_helped(),
         position: is_in_segment.then(|| run.timeline.player().time_and_event_count()),
         is_playing: is_in_segment && run.timeline.playback().playing,
         is_away: at.away,
@@ -71,6 +72,7 @@ pub fn restore(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bo
     at.picked = bookmark.picked.as_ref().map(|picked| picked.iter().copied().collect());
     at.left_at = bookmark.left_at;
     at.hints = bookmark.hints;
+    at.was_revealed = bookmark.was_revealed;
     steps::load_step_run(lesson, run, cx, bookmark.position.is_some());
     if let Some(position) = bookmark.position {
         run.timeline.go_to_event(moment_of(position));

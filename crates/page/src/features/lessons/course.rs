@@ -13,7 +13,9 @@ use crate::features::lessons::place::SolutionState;
 use crate::features::lessons::progress::{Practice, Progress, StepOutcome};
 use crate::features::lessons::state::{LessonState, LoadState};
 use crate::features::lessons::student::{OtherStudent, Student, StudentId, find_name};
-use crate::lesson::data::{Lesson, Part};
+use crate::lesson::checklist::Checklist;
+use crate::lesson::data::{Lesson, Part, StepSummary};
+use crate::lesson::homework::Item;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -66,6 +68,11 @@ pub enum Achievement {
         id: String,
         actions: usize,
         code: String,
+    },
+    /// A lesson or challenge that was solved elsewhere, with its code if that is known.
+    Restored {
+        item: Item,
+        code: Option<String>,
     },
     Puzzle {
         number: u32,
@@ -193,7 +200,9 @@ impl Course {
         all.sort_by_key(|listed| index.lessons.iter().position(|it| Some(&it.id) == listed.lesson.as_ref()));
         let position = all.iter().position(|listed| listed.id == sheet.challenge.id)?;
         let others = || all[position + 1..].iter().chain(&all[..position]).copied();
-        others().find(|listed| self.progress.solution(&listed.id).is_none()).or_else(|| others().next())
+        others()
+            .find(|listed| !self.is_solved(&Item::Challenge(listed.id.clone())))
+            .or_else(|| others().next())
     }
 
     pub fn record(&mut self, achievement: Achievement) {
@@ -201,13 +210,11 @@ impl Course {
             Achievement::Step { lesson, step, outcome } => self.progress.note(&lesson, &step, outcome),
             Achievement::Review { lesson, step, outcome } => {
                 self.progress.note(&lesson, &step, outcome);
-                // Only the first answer of a review counts.
-                if self.review_state.review.take().is_some() && outcome == StepOutcome::Right {
-                    self.progress.mark_reviewed(&lesson, &step);
-                }
+                self.review_state.review = None;
             }
             Achievement::LeftAt { lesson, step } => self.progress.leave_at(&lesson, &step),
             Achievement::Challenge { id, actions, code } => self.progress.solve(&id, actions, code),
+            Achievement::Restored { item, code } => self.progress.restore(item, code),
             Achievement::Puzzle { number, is_right } => {
                 _ = self.own_progress_mut().practice.puzzles.entry(number).or_insert(is_right)
             }
@@ -218,6 +225,34 @@ impl Course {
                 self.own_progress_mut().practice.mastery.0.entry(topic).or_default().add_wrong_value()
             }
         }
+        if let LoadState::Here(index) = &self.index {
+            self.progress.finish_lessons(&index.checklists);
+        }
+    }
+
+    /// Returns what a lesson needs to count; `None` if there is no such lesson, or the index hasn't loaded.
+    pub fn find_checklist(&self, lesson: &str) -> Option<&Checklist> {
+        let LoadState::Here(index) = &self.index else { return None };
+        index.checklists.iter().find(|checklist| checklist.id == lesson)
+    }
+
+    /// Returns the steps that keep a lesson from counting; empty if the lesson isn't known.
+    pub fn list_missing(&self, lesson: &str) -> Vec<&StepSummary> {
+        self.find_checklist(lesson).map_or_default(|checklist| self.progress.list_missing(checklist))
+    }
+
+    /// Returns whether a lesson or challenge counts.
+    pub fn is_solved(&self, item: &Item) -> bool {
+        self.progress.is_solved(item) || self.find_code(item).is_some()
+    }
+
+    /// Returns the code of a lesson or challenge; `None` if it isn't solved, or was solved at another computer.
+    pub fn find_code(&self, item: &Item) -> Option<String> {
+        self.progress.find_code(item).cloned().or_else(|| {
+            let Item::Lesson(id) = item else { return None };
+            let checklist = self.find_checklist(id)?;
+            self.progress.list_missing(checklist).is_empty().then(|| checklist.make_code())
+        })
     }
 
     /// Returns the progress in the course, also while other lessons are open.

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 pub use crate::features::lessons::data::read::{definitions, index, lesson, sheet};
 use crate::features::lessons::progress::{Progress, StepOutcome};
+use crate::lesson::checklist::Checklist;
 
 /// The list of lessons and challenges.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,6 +15,8 @@ pub struct Index {
     pub lessons: Vec<IndexEntry>,
     /// The challenges, from easy to hard.
     pub challenges: Vec<IndexEntry>,
+    /// What each lesson needs to count.
+    pub checklists: Vec<Checklist>,
 }
 
 /// A lesson or challenge in the list.

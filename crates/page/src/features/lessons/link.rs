@@ -3,7 +3,7 @@
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use crate::lesson::data::Lesson;
-use crate::lesson::hand_in::MAX_CHALLENGES;
+use crate::lesson::homework::{Item, MAX_ITEMS};
 use crate::model::parameters::{Parameters, is_id_letter, skip_entity, trim_to_id};
 
 /// The address of a lesson, step or challenge.
@@ -19,11 +19,11 @@ pub struct Link {
 const CHALLENGE_PREFIX: &str = "challenge-";
 pub const MAX_LABEL_CHARS: usize = 60;
 
-/// What a homework's link says: `#homework=elect-s3,two-leaders&ask=Student%20number`.
+/// What a homework's link says: `#homework=lesson:01-one-server,elect-s3&ask=Student%20number`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Homework {
-    /// The challenges in their order. Empty if there is no homework.
-    pub challenges: Vec<String>,
+    /// The lessons and challenges in their order. Empty if there is no homework.
+    pub items: Vec<Item>,
     /// What the teacher wants to know about a student; empty for their name.
     pub label: String,
 }
@@ -39,18 +39,25 @@ impl Link {
         Link { file: format!("{CHALLENGE_PREFIX}{id}"), step: None }
     }
 
+    pub fn of_item(item: &Item) -> Link {
+        match item {
+            Item::Lesson(id) => Link::lesson(id, None),
+            Item::Challenge(id) => Link::challenge(id),
+        }
+    }
+
     /// Parses an address's fragment. `None` if it names no lesson or challenge.
     pub fn read(fragment: &str) -> Option<Link> {
         Link::among(&Parameters::parse(fragment))
     }
 
-    /// Returns the lesson or challenge that the parameters name, or else the first challenge of their homework.
+    /// Returns the lesson or challenge that the parameters name, or else the first item of their homework.
     pub fn among(parameters: &Parameters) -> Option<Link> {
         let of = |name: &'static str| parameters.values(name).find(|value| is_safe_name(value));
         match (of("lesson"), of("challenge")) {
             (Some(id), _) => Some(Link::lesson(id, of("step"))),
             (None, Some(id)) => Some(Link::challenge(id)),
-            (None, None) => read_homework(parameters).first().map(|id| Link::challenge(id)),
+            (None, None) => read_homework(parameters).first().map(Link::of_item),
         }
     }
 
@@ -81,37 +88,38 @@ impl Link {
     }
 }
 
-/// Returns the challenges in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
+/// Returns the items in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn read_homework(parameters: &Parameters) -> Vec<String> {
+pub(crate) fn read_homework(parameters: &Parameters) -> Vec<Item> {
     let list = parameters.values("homework").next().unwrap_or_default();
-    let mut ids: Vec<String> = Vec::new();
-    for id in list.split(',').map(|id| trim_to_id(id.trim())).take(MAX_CHALLENGES) {
-        if is_safe_name(id) && !ids.iter().any(|known| known == id) {
-            ids.push(id.into());
+    let mut items = Vec::new();
+    for name in list.split(',').take(MAX_ITEMS) {
+        let item = Item::parse(trim_to_id(name.trim()));
+        if is_safe_name(item.id()) && !items.contains(&item) {
+            items.push(item);
         }
     }
-    ids
+    items
 }
 
 impl Homework {
-    /// Reads a fragment, whose parameters are given too. Without any challenges, the result is empty.
+    /// Reads a fragment, whose parameters are given too. Without any items, the result is empty.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn read(fragment: &str, parameters: &Parameters) -> Homework {
-        let challenges = read_homework(parameters);
+        let items = read_homework(parameters);
         // The label is free text, which `Parameters` would cut at its punctuation.
         let mut pairs = fragment.split('&').map(skip_entity);
-        let encoded = pairs.find_map(|pair| pair.strip_prefix("ask=")).filter(|_| !challenges.is_empty());
+        let encoded = pairs.find_map(|pair| pair.strip_prefix("ask=")).filter(|_| !items.is_empty());
         let encoded = encoded.and_then(|rest| rest.split(['?', '\n']).next()).unwrap_or_default();
         let decoded = percent_decode_str(encoded).decode_utf8_lossy();
         let label = if pairs.next().is_some() { &decoded } else { trim_to_id(&decoded) };
-        Homework { challenges, label: label.trim().chars().take(MAX_LABEL_CHARS).collect() }
+        Homework { items, label: label.trim().chars().take(MAX_LABEL_CHARS).collect() }
     }
 
-    /// Returns the fragment that leads through the challenges.
+    /// Returns the fragment that leads through the items.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn fragment(&self) -> String {
-        let list = self.challenges.join(",");
+        let list = self.items.iter().map(Item::to_string).collect::<Vec<_>>().join(",");
         let label = self.label.trim();
         if label.is_empty() {
             return format!("#homework={list}");

@@ -42,6 +42,8 @@ pub struct StepState {
     /// How many hints are shown.
     pub hints: usize,
     pub solution: SolutionState,
+    /// Whether the answer or the solution was shown before the step began again. Repeating it then doesn't count.
+    pub was_revealed: bool,
     /// How many actions were taken.
     pub actions: usize,
     /// Once the goal is reached: the grade and a challenge's code, or why the attempt doesn't count.
@@ -126,7 +128,47 @@ pub struct TaskControl {
     pub targets: Vec<(String, Vec<Statement>)>,
 }
 
+/// An answer as the learner gave it.
+#[derive(Clone, Debug)]
+pub struct GivenAnswer {
+    choice: Option<usize>,
+    typed: Option<String>,
+    pressed_server: Option<ServerId>,
+    picked: Option<BTreeSet<ServerId>>,
+}
+
 impl StepState {
+    /// Returns the state in which the step begins again.
+    pub(super) fn restarted(&mut self) -> StepState {
+        StepState {
+            step: self.step,
+            earlier: self.earlier.take(),
+            was_revealed: self.is_helped() || self.answer != AnswerState::Open,
+            ..StepState::default()
+        }
+    }
+
+    /// Returns whether the learner has seen the answer or the solution since they came to the step, before finding it.
+    pub fn is_helped(&self) -> bool {
+        self.was_revealed || self.solution != SolutionState::Closed
+    }
+
+    /// Returns the answer, once its outcome has been shown.
+    pub(super) fn find_given_answer(&self) -> Option<GivenAnswer> {
+        let AnswerState::Told(choice, _) = self.answer else { return None };
+        let StepState { typed, pressed_server, picked, .. } = self.clone();
+        Some(GivenAnswer { choice, typed, pressed_server, picked })
+    }
+
+    /// Shows an earlier answer again. It has been judged already.
+    pub(super) fn repeat_answer(&mut self, answer: GivenAnswer) {
+        self.answer = AnswerState::Given(answer.choice);
+        self.typed = answer.typed;
+        self.pressed_server = answer.pressed_server;
+        self.picked = answer.picked;
+        self.was_revealed = true;
+    }
+
     /// Returns whether the learner answered with a server or a number, rather than by pressing a choice.
     pub(crate) fn is_answered_freely(&self) -> bool {
         self.typed.is_some() || self.pressed_server.is_some() || self.picked.is_some()

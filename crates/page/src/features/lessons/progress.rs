@@ -5,11 +5,16 @@
 //! step 02-leader-election nobody-leads-yet right
 //! reviewed 02-leader-election why-a-majority
 //! solved elect-s3 1 elect-s3.AQ…
+//! finished 01-one-server 01-one-server.AA…
+//! credited two-leaders
 //! decided last-term 5 2 1 yes
 //! recent last-term 5 ...yy.....
 //! puzzle 20 wrong
 //! left 02-leader-election make-one-lead
 //! ```
+//!
+//! A line `finished` keeps a lesson's code, so that the lesson still counts after an edit. A line `credited` names a lesson
+//! or challenge that counts although its code is on another computer.
 //!
 //! A line `decided` has a topic of *Be a server*, and the fields of its `Record`. A line `recent` adds the record's
 //! recent mistakes, unless `decided` implies them. It repeats the number of answers, because an earlier release may have
@@ -19,6 +24,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::decide::{Mastery, Record, Topic};
 use crate::features::lessons::link::is_safe_name;
+use crate::lesson::checklist::{self, Checklist};
+use crate::lesson::code::Code;
+use crate::lesson::data::StepSummary;
+use crate::lesson::homework::Item;
 
 /// The first line of a progress file.
 pub(crate) const FILE_HEADER: &str = "# Progress in the lessons of Raftarium";
@@ -32,6 +41,10 @@ pub struct Progress {
     solved: BTreeMap<String, (usize, String)>,
     /// Missed questions that were answered correctly when they were asked again.
     reviewed: BTreeSet<(String, String)>,
+    /// The code of each lesson that has counted.
+    finished: BTreeMap<String, String>,
+    /// What a learning platform has reported as solved, without its code.
+    credited: BTreeSet<Item>,
     /// The lesson and step that were open last; `None` if that isn't known, as in the progress of earlier releases.
     left_at: Option<(String, String)>,
     pub practice: Practice,
@@ -122,11 +135,70 @@ const OUTCOME_NAMES: [(StepOutcome, &str); 3] =
     [(StepOutcome::Seen, "seen"), (StepOutcome::Wrong, "wrong"), (StepOutcome::Right, "right")];
 
 impl Progress {
-    /// Records a step's outcome. Only the first answer counts.
+    /// Records a step's outcome. The first answer stays, but a right one after a wrong one puts the step right.
     pub fn note(&mut self, lesson: &str, step: &str, mark: StepOutcome) {
         let known = self.steps.entry((lesson.into(), step.into())).or_insert(mark);
         if *known == StepOutcome::Seen {
             *known = mark;
+        } else if (*known, mark) == (StepOutcome::Wrong, StepOutcome::Right) {
+            self.mark_reviewed(lesson, step);
+        }
+    }
+
+    /// Returns whether a step's question or task has been got right, at once or later.
+    pub fn is_right(&self, lesson: &str, step: &str) -> bool {
+        self.of(lesson, step) == Some(StepOutcome::Right)
+            || self.reviewed.contains(&(lesson.into(), step.into()))
+    }
+
+    /// Returns the steps that keep a lesson from counting. This is the only definition of a finished lesson: none is left.
+    pub fn list_missing<'a>(&self, lesson: &'a Checklist) -> Vec<&'a StepSummary> {
+        if self.is_solved(&Item::Lesson(lesson.id.clone())) {
+            return Vec::new();
+        }
+        let is_done = |step: &StepSummary| {
+            self.is_right(&lesson.id, &step.id)
+                || step.is_reading && self.of(&lesson.id, &step.id).is_some()
+                || step.challenge.as_ref().is_some_and(|id| self.is_solved(&Item::Challenge(id.clone())))
+        };
+        lesson.steps.iter().filter(|step| !is_done(step)).collect()
+    }
+
+    /// Keeps the code of each of these lessons that has come to count.
+    pub(crate) fn finish_lessons(&mut self, lessons: &[Checklist]) {
+        for lesson in lessons {
+            if !self.finished.contains_key(&lesson.id) && self.list_missing(lesson).is_empty() {
+                self.finished.insert(lesson.id.clone(), lesson.make_code());
+            }
+        }
+    }
+
+    /// Returns whether a challenge is solved, or a lesson is kept as finished. [`Self::list_missing`] also knows of a
+    /// lesson whose steps have only just been merged.
+    pub(super) fn is_solved(&self, item: &Item) -> bool {
+        self.find_code(item).is_some() || self.credited.contains(item)
+    }
+
+    /// Returns the code that is kept for a lesson or challenge.
+    pub(super) fn find_code(&self, item: &Item) -> Option<&String> {
+        match item {
+            Item::Lesson(id) => self.finished.get(id),
+            Item::Challenge(id) => self.solved.get(id).map(|(_, code)| code),
+        }
+    }
+
+    /// Counts a lesson or challenge that was solved elsewhere. A code that isn't an intact one of it is ignored.
+    pub(crate) fn restore(&mut self, item: Item, code: Option<String>) {
+        let code = code.filter(|code| Item::of_code(code) == item && !code.contains(char::is_whitespace));
+        match (&item, code) {
+            (Item::Lesson(id), Some(code)) if checklist::is_intact(&code) => {
+                self.finished.entry(id.clone()).or_insert(code);
+            }
+            (Item::Challenge(id), Some(code)) if let Ok(read) = Code::read(&code) => {
+                self.solve(id, read.acts.len(), code);
+            }
+            _ if is_safe_name(item.id()) && !self.is_solved(&item) => _ = self.credited.insert(item),
+            _ => {}
         }
     }
 
@@ -161,7 +233,7 @@ impl Progress {
     }
 
     /// Records that a missed question was answered correctly when it was asked again.
-    pub(crate) fn mark_reviewed(&mut self, lesson: &str, step: &str) {
+    fn mark_reviewed(&mut self, lesson: &str, step: &str) {
         self.reviewed.insert((lesson.into(), step.into()));
     }
 
@@ -170,8 +242,9 @@ impl Progress {
         self.solved.get(challenge)
     }
 
+    /// Returns the number of lessons and challenges that have a code.
     pub(crate) fn count_solved(&self) -> usize {
-        self.solved.len()
+        self.solved.len() + self.finished.len()
     }
 
     /// Returns whether a text is a progress file.
@@ -183,8 +256,16 @@ impl Progress {
         !self.has_begun_course() && self.practice.mastery.0.is_empty() && self.practice.puzzles.is_empty()
     }
 
+    /// Returns whether any step of a lesson has been opened.
+    pub fn has_begun(&self, lesson: &str) -> bool {
+        self.steps.keys().any(|(id, _)| id == lesson)
+    }
+
     pub fn has_begun_course(&self) -> bool {
-        !(self.steps.is_empty() && self.solved.is_empty())
+        !(self.steps.is_empty()
+            && self.solved.is_empty()
+            && self.finished.is_empty()
+            && self.credited.is_empty())
     }
 
     /// Returns the text of a progress file.
@@ -198,7 +279,10 @@ impl Progress {
             self.solved.iter().map(|(id, (actions, code))| format!("solved {id} {actions} {code}\n"));
         let reviewed = self.reviewed.iter().map(|(lesson, step)| format!("reviewed {lesson} {step}\n"));
         let left = self.left_at().map(|(lesson, step)| format!("left {lesson} {step}\n"));
-        let lines = steps.chain(reviewed).chain(solved).chain([self.practice.write()]).chain(left);
+        let finished = self.finished.iter().map(|(id, code)| format!("finished {id} {code}\n"));
+        let credited = self.credited.iter().map(|item| format!("credited {item}\n"));
+        let lines = steps.chain(reviewed).chain(solved).chain(finished).chain(credited);
+        let lines = lines.chain([self.practice.write()]).chain(left);
         let lines = lines.chain(self.unknown_lines.iter().map(|line| format!("{line}\n")));
         format!("{FILE_HEADER}\n{}", lines.collect::<String>())
     }
@@ -234,6 +318,10 @@ impl Progress {
             ["left", lesson, step] if self.left_at.is_none() => self.leave_at(lesson, step),
             ["left", _, _] | [""] => {}
             ["solved", id, actions, code] => self.solve(id, actions.parse().ok()?, code.into()),
+            ["finished", id, code] if checklist::is_intact(code) => {
+                self.restore(Item::Lesson(id.into()), Some(code.into()))
+            }
+            ["credited", name] => _ = self.credited.insert(Item::parse(name)),
             ref words => self.practice.take(words)?,
         }
         Some(())
@@ -256,13 +344,15 @@ impl Progress {
     }
 
     pub(crate) fn has_same_codes(&self, other: &Progress) -> bool {
-        self.solved == other.solved
+        self.solved == other.solved && self.finished == other.finished
     }
 
     /// Returns whether a file ends within a line. A result code doesn't show where it ends, so it needs its line end.
     pub fn is_cut_short(text: &str) -> bool {
         let last = text.rsplit_once('\n').map_or("", |(_, last)| last.trim_end());
-        last.starts_with("solved ") || Progress::default().take_line(last).is_none()
+        last.starts_with("solved ")
+            || last.starts_with("credited ")
+            || Progress::default().take_line(last).is_none()
     }
 }
 
@@ -277,6 +367,8 @@ mod tests {
         here.note("a", "two", StepOutcome::Wrong);
         here.solve("elect-s3", 3, "elect-s3.AA".into());
         here.leave_at("a", "two");
+        here.finish_lessons(&[Checklist { id: "b".into(), ..Checklist::default() }]);
+        here.restore(Item::parse("lesson:c"), None);
         let mut back = Progress::default();
         back.take(&here.write()).unwrap();
         assert_eq!(back, here);
@@ -290,6 +382,7 @@ mod tests {
         assert_eq!(here.left_at(), Some(("a", "two")), "saving merges what was stored before");
         assert_eq!(here.of("a", "one"), Some(StepOutcome::Right));
         assert_eq!(here.of("a", "two"), Some(StepOutcome::Wrong), "the first prediction counts");
+        assert!(here.is_right("a", "two"), "what was right in one browser is right in both");
         assert_eq!(here.solution("elect-s3"), Some(&(1, "elect-s3.BB".to_string())));
     }
 

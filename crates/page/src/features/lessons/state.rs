@@ -1,9 +1,10 @@
 //! The state and messages of an open lesson or challenge.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::features::lessons::link::{Homework, Link};
-use crate::features::lessons::place::{AnswerState, StepState};
+use crate::features::lessons::place::{AnswerState, GivenAnswer, StepState};
 use crate::features::lessons::progress::Progress;
 use crate::features::lessons::student::StudentId;
 use crate::features::puzzles::state::Puzzles;
@@ -36,6 +37,8 @@ pub struct LessonState {
     pub(super) is_in_lecture: bool,
     /// Whether it is the last item of a plan.
     pub(super) ends_plan: bool,
+    /// The answers that were given since the lesson opened, by step.
+    pub(super) given_answers: BTreeMap<usize, GivenAnswer>,
     /// The homework whose link was opened.
     pub(super) homework: Homework,
 }
@@ -64,6 +67,7 @@ impl LessonState {
             review_variant: 0,
             is_in_lecture: false,
             ends_plan: false,
+            given_answers: BTreeMap::new(),
             homework: Homework::default(),
         }
     }
@@ -174,10 +178,9 @@ impl LessonState {
         matches!(self.step()?.part, Part::Ask(_) | Part::Challenge(_)).then_some(server)
     }
 
-    /// Returns the open challenge's position in the homework, from 0; `None` if it isn't part of any homework.
+    /// Returns the open lesson's or challenge's position in the homework, from 0; `None` if it isn't part of any homework.
     pub fn homework_position(&self) -> Option<usize> {
-        let open = self.link.to_challenge()?;
-        self.homework.challenges.iter().position(|id| id == open)
+        self.homework.items.iter().position(|item| Link::of_item(item).file == self.link.file)
     }
 
     /// Returns the code that the current attempt has earned, if any.
@@ -234,11 +237,21 @@ impl LessonState {
         self.sheet = None;
         self.error = None;
         self.is_review = false;
+        self.given_answers.clear();
+        self.forget_answer(self.at.step);
         self.link.file.clone()
     }
 
+    /// Lets a step ask its question again when it opens next.
+    pub(super) fn forget_answer(&mut self, step: usize) {
+        self.given_answers.remove(&step);
+        if self.at.step == step {
+            self.at.answer = AnswerState::Open;
+        }
+    }
+
     pub(crate) fn end_homework(&mut self) {
-        self.homework.challenges.clear();
+        self.homework.items.clear();
     }
 
     pub fn link(&self) -> &Link {

@@ -72,6 +72,7 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
     let find_explanation =
         |direction| slide::find_explanation(lesson, direction).filter(|_| cx.surface.asks_class());
     let has_attempt = lesson.at.actions > 0 && lesson.at.solution != SolutionState::Played;
+    let has_steps = lesson.lesson.is_some();
     let before = lesson.clone();
     let sequel = match learn {
         LessonAction::Hint => return Rc::make_mut(lesson).at.hints += 1,
@@ -80,10 +81,10 @@ pub fn step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn
         LessonAction::Pick(id) => return answers::toggle_pick(lesson, id),
         LessonAction::Sweep(id) => return answers::add_pick(lesson, id),
         LessonAction::Wait => return consequence::let_time_pass(&mut run.timeline, lesson),
-        LessonAction::Next if let Some(link) = homework::next(lesson, &cx.visitor.course) => {
+        LessonAction::Next if !has_steps && let Some(link) = homework::next(lesson, &cx.visitor.course) => {
             Sequel::Open(link)
         }
-        LessonAction::Back if let Some(link) = homework::previous(lesson) => Sequel::Open(link),
+        LessonAction::Back if !has_steps && let Some(link) = homework::previous(lesson) => Sequel::Open(link),
         LessonAction::Next | LessonAction::Back if is_missing_item && lesson.error.is_none() => {
             return;
         }
@@ -212,7 +213,7 @@ fn go_back_within_step(
     if at.answer == AnswerState::Open && at.solution != SolutionState::Played {
         return None;
     }
-    *at = StepState { step: at.step, earlier: at.earlier.take(), ..StepState::default() };
+    *at = at.restarted();
     Some(Sequel::Show)
 }
 
@@ -243,6 +244,8 @@ fn find_next(lesson: &LessonState, course: &Course) -> Sequel {
         Sequel::Leave
     } else if has_more(lesson) {
         Sequel::OpenStep(lesson.at.step + 1)
+    } else if lesson.homework_position().is_some() {
+        homework::next(lesson, course).map_or(Sequel::Nothing, Sequel::Open)
     } else {
         next_lesson(lesson, course).map_or(Sequel::Nothing, |id| Sequel::Open(Link::lesson(&id, None)))
     }
@@ -253,6 +256,7 @@ fn go_back(lesson: &mut Rc<LessonState>) -> Sequel {
     match lesson.at.step.checked_sub(1) {
         _ if lesson.is_in_lecture => Sequel::PassOn(Direction::Back),
         Some(before) => Sequel::OpenStep(before),
+        None if let Some(link) = homework::previous(lesson) => Sequel::Open(link),
         None => restart(&mut Rc::make_mut(lesson).at),
     }
 }
@@ -316,6 +320,8 @@ pub(crate) fn go_on_to(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &m
         .filter(|_| !lesson_state.is_review && lesson_state.link.file == link.file)
     {
         let step = link.find_step(lesson).unwrap_or(0);
+        // A link asks its question again, unlike *Back* and the list of steps.
+        Rc::make_mut(lesson_state).forget_answer(step);
         return open_step(lesson_state, run, cx, step);
     }
     attempt::keep(lesson_state, run, cx);
@@ -390,7 +396,14 @@ pub(crate) fn begin_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: 
     let earlier = is_next.then(|| options::read_assumptions(&run.timeline.player().checked().cluster));
     let here = &lesson.steps[step];
     let open = Rc::make_mut(lesson_state);
-    open.at = StepState { step, begins_new_run, earlier, ..StepState::default() };
+    let left =
+        std::mem::replace(&mut open.at, StepState { step, begins_new_run, earlier, ..StepState::default() });
+    open.given_answers.extend(left.find_given_answer().map(|answer| (left.step, answer)));
+    // A class sees each question open, whatever its lecturer has answered.
+    let is_alone = cx.surface.records_answers() && !open.is_in_lecture;
+    if let Some(answer) = open.given_answers.remove(&step).filter(|_| is_alone) {
+        open.at.repeat_answer(answer);
+    }
     open.sheet = None;
     open.error = None;
     open.link = Link::lesson(&lesson.id, Some(&here.id));
@@ -411,7 +424,8 @@ pub(crate) fn begin_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: 
 
 /// Plays the run of a step or challenge that has just opened, or goes on from the learner's earlier attempt.
 fn begin_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
-    load_step_run(lesson, run, cx, true);
+    let is_answered = lesson.at.answer != AnswerState::Open;
+    load_step_run(lesson, run, cx, !is_answered);
     attempt::request_resume(lesson, cx);
 }
 
@@ -554,7 +568,7 @@ fn start_again(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
 }
 
 pub(super) fn restart(at: &mut StepState) -> Sequel {
-    *at = StepState { step: at.step, hints: at.hints, earlier: at.earlier.take(), ..StepState::default() };
+    *at = StepState { hints: at.hints, ..at.restarted() };
     Sequel::Play
 }
 

@@ -24,7 +24,7 @@ pub struct OtherStudent {
     pub id: StudentId,
     /// `None` if they have never said who they are.
     pub name: Option<String>,
-    /// The number of challenges that they have solved.
+    /// The number of lessons and challenges that they have solved.
     pub solved: usize,
 }
 

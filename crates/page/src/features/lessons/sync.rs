@@ -135,6 +135,17 @@ pub(super) fn has_left_script(player: &Player, lesson: &LessonState) -> bool {
     !own.eq(parse_lines(&task.solution).filter(is_action))
 }
 
+/// Returns whether a success counts now. In a lesson it doesn't, while the learner has just seen the answer or the solution.
+pub(super) fn can_count(lesson: &LessonState) -> bool {
+    lesson.lesson.is_none() || !lesson.at.is_helped()
+}
+
+/// Returns whether the open step is right already.
+pub(super) fn has_counted(lesson: &LessonState, cx: &Context) -> bool {
+    let open = lesson.lesson.as_ref().zip(lesson.step());
+    open.is_some_and(|(lesson, step)| cx.visitor.course.progress.is_right(&lesson.id, &step.id))
+}
+
 /// Records which choices came true, once the reveal has ended. A presented answer is the class's, so it isn't graded.
 fn judge_answer(timeline: &mut Timeline, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     let AnswerState::Given(chosen) = lesson.at.answer else { return };
@@ -143,7 +154,7 @@ fn judge_answer(timeline: &mut Timeline, lesson: &mut Rc<LessonState>, cx: &mut 
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
         _ if !cx.surface.records_answers() => None,
-        Some(chosen) if happened[chosen] => Some(StepOutcome::Right),
+        Some(chosen) if happened[chosen] => can_count(lesson).then_some(StepOutcome::Right),
         Some(_) => Some(StepOutcome::Wrong),
         None => lesson.at.is_answered_freely().then_some(StepOutcome::Wrong),
     };
@@ -176,7 +187,9 @@ fn record_success(timeline: &mut Timeline, lesson: &mut Rc<LessonState>, cx: &mu
     let edition = timeline.player().edition();
     let at = &mut Rc::make_mut(lesson).at;
     (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
-    if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
+    if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution)
+        && can_count(lesson)
+    {
         let sheet = lesson.sheet.clone();
         if let (Some(sheet), Some(code)) = (sheet, code) {
             let id = sheet.challenge.id.clone();
@@ -207,7 +220,7 @@ fn grade(player: &Player, lesson: &LessonState) -> Result<(Grade, Option<String>
         None => Ok((Grade { actions: acts.len(), took: Micros(0) }, None)),
         Some(sheet) => {
             let grade = sheet.challenge.grade(&acts, end)?;
-            Ok((grade, Some(Code::new(&sheet.challenge, &acts, end).print())))
+            Ok((grade, can_count(lesson).then(|| Code::new(&sheet.challenge, &acts, end).print())))
         }
     }
 }

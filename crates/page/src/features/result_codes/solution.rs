@@ -4,7 +4,7 @@ use crate::features::result_codes::state::Results;
 use crate::lesson::Stage;
 use crate::lesson::code::Code;
 use crate::lesson::marks::name_or_number;
-use crate::lesson::verdict::Confirmed;
+use crate::lesson::verdict::{Accepted, Confirmed};
 use crate::model::activity::{Activity, Role, Story};
 use crate::model::context::{Context, Request};
 use crate::model::run::Run;
@@ -14,9 +14,12 @@ use crate::sim::statement::Statement;
 use crate::timeline::seek::BEGINNING;
 use crate::words::language::{Phrase, phrase};
 
-/// Opens the submission at this position, if it is confirmed.
+/// Opens the submission at this position, if it is a confirmed solution of a challenge.
 pub(super) fn open(results: &Results, cx: &mut Context, position: usize) {
-    let Some(Ok(confirmed)) = results.judgements.get(position).map(|it| &it.verdict) else { return };
+    let Some(Ok(Accepted::Challenge(confirmed))) = results.judgements.get(position).map(|it| &it.verdict)
+    else {
+        return;
+    };
     let Some(Ok(code)) = results.class.submissions[position].code().map(Code::read) else { return };
     let student = name_or_number(results.roster.get_name(position), position);
     let Ok(player) = Player::open(record_with_captions(confirmed, &code)) else { return };

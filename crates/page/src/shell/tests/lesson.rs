@@ -4,6 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod answers;
 mod classroom;
 mod controls;
+mod counting;
 mod dead_ends;
 mod homework;
 mod leaving;

@@ -31,6 +31,7 @@ fn punctuation_and_escaped_separators_change_no_address() {
         "#lesson=05-replication&step=elecci%C3%B3n",
         "#challenge=elect-s3",
         "#homework=elect-s3,hand-over",
+        "#homework=lesson:01-one-server,hand-over",
         "#homework=elect-s3,hand-over&ask=Student%20number",
         "#homework=elect-s3,hand-over&challenge=hand-over",
         "#script=run%201s&slowed=30",
@@ -52,7 +53,7 @@ fn punctuation_and_escaped_separators_change_no_address() {
 fn homework_at_the_end_of_a_sentence_keeps_its_challenges_and_locks() {
     let model = open_address("#homework=outlive-two%2Cmake-logs-differ&amp;locks=faults%2csolutions.");
     assert_eq!(*model.open_lesson().link(), Link::challenge("outlive-two"));
-    assert_eq!(model.open_lesson().homework().challenges, ["outlive-two", "make-logs-differ"]);
+    assert_eq!(model.open_lesson().homework().fragment(), "#homework=outlive-two,make-logs-differ");
     assert_eq!(model.visitor.locks, Locks::read("faults,solutions"));
 }
 

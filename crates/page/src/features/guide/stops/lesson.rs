@@ -32,7 +32,7 @@ pub fn of(lesson: &LessonState, course: &Course, is_playing: bool, is_presented:
         stops.leave.label = phrase!("puzzle.back").text();
     }
     if let Some(position) = lesson.homework_position() {
-        list_homework(&mut stops, lesson, course, position);
+        fit_to_homework(&mut stops, lesson, course, position);
     }
     // While presenting, Next shows the rest of the step, its answer and the reason. In a "what if", it goes from
     // stop to stop. A learner gets the step's remaining notes first, but may skip those of an answer.
@@ -53,24 +53,34 @@ pub fn of(lesson: &LessonState, course: &Course, is_playing: bool, is_presented:
     stops
 }
 
-/// Makes the homework's challenges the stops.
-fn list_homework(stops: &mut Stops<Action>, lesson: &LessonState, course: &Course, position: usize) {
-    let known = if let LoadState::Here(index) = course.index() { &index.challenges[..] } else { &[] };
-    for (nth, id) in lesson.homework().challenges.iter().enumerate() {
-        let is_solved = course.progress().solution(id).is_some();
-        stops.list.push(Stop {
-            title: known.iter().find(|listed| listed.id == *id).map_or(id, |listed| &listed.title).clone(),
-            result: if is_solved { ("✓", phrase!("lesson.step_right").text()) } else { ("", "") },
-            is_current: nth == position,
-            open: Action::Lesson(LessonAction::Open(Link::challenge(id))),
-        });
+/// Leads from the ends of a lesson or challenge to the homework's other items. A challenge has those as its stops.
+fn fit_to_homework(stops: &mut Stops<Action>, lesson: &LessonState, course: &Course, position: usize) {
+    if lesson.lesson().is_none() {
+        for (nth, status) in homework::list_statuses(lesson.homework(), course).into_iter().enumerate() {
+            stops.list.push(Stop {
+                title: status.title,
+                result: if status.is_solved {
+                    ("✓", phrase!("lesson.step_right").text())
+                } else {
+                    ("", "")
+                },
+                is_current: nth == position,
+                open: Action::Lesson(LessonAction::Open(homework::find_place(&status.item, course))),
+            });
+        }
+        stops.title = phrase!("homework.title").text().into();
+        stops.position = Some((position + 1, stops.list.len()));
     }
-    stops.title = phrase!("homework.title").text().into();
-    stops.position = Some((position + 1, lesson.homework().challenges.len()));
-    stops.back = control(&phrase!("dock.back"), LessonAction::Back).only_if(position > 0);
-    // There is no button that finishes the homework, because leaving would hide the code to hand in.
-    stops.next = control(&phrase!("stops.next_challenge"), LessonAction::Next)
-        .only_if(homework::next(lesson, course).is_some());
+    if lesson.at().step == 0 && (lesson.lesson().is_none() || position > 0) {
+        stops.back = control(&phrase!("dock.back"), LessonAction::Back).only_if(position > 0);
+    }
+    if !steps::has_more(lesson) && !matches!(lesson.at().answer, AnswerState::Given(_)) {
+        let next = homework::next(lesson, course);
+        let is_lesson = next.as_ref().unwrap_or(lesson.link()).to_challenge().is_none();
+        let label = if is_lesson { phrase!("lesson.next_lesson") } else { phrase!("stops.next_challenge") };
+        // There is no button that finishes the homework, because leaving would hide the code to hand in.
+        stops.next = control(&label, LessonAction::Next).only_if(next.is_some());
+    }
 }
 
 fn control(label: &Phrase, msg: LessonAction) -> Control<Action> {
@@ -132,9 +142,11 @@ fn list(lesson_state: &LessonState, course: &Course) -> Vec<Stop<Action>> {
     for (nth, step) in lesson.steps.iter().enumerate() {
         let result = match course.progress().of(&lesson.id, &step.id) {
             None => ("", ""),
-            Some(StepOutcome::Seen) => ("·", phrase!("lesson.step_seen").text()),
+            Some(_) if course.progress().is_right(&lesson.id, &step.id) => {
+                ("✓", phrase!("lesson.step_right").text())
+            }
+            Some(StepOutcome::Seen | StepOutcome::Right) => ("·", phrase!("lesson.step_seen").text()),
             Some(StepOutcome::Wrong) => ("✕", phrase!("lesson.step_wrong").text()),
-            Some(StepOutcome::Right) => ("✓", phrase!("lesson.step_right").text()),
         };
         let open = Action::Lesson(LessonAction::Step(nth));
         list.push(Stop {

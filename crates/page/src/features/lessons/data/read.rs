@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use crate::features::lessons::data::{Definitions, Index, IndexEntry};
 use crate::features::lessons::link::Link;
 use crate::lesson::Passage;
+use crate::lesson::checklist::Checklist;
 use crate::lesson::data::{ChallengeSummary, Contents, Definition, LessonSummary};
 use crate::lesson::data::{Lesson, Sheet};
 use crate::words::language::phrase;
@@ -28,6 +29,7 @@ pub fn index(text: &str) -> Result<Index, String> {
         ..IndexEntry::default()
     };
     Ok(Index {
+        checklists: lessons.iter().map(Checklist::of).collect(),
         lessons: lessons.into_iter().map(lesson).collect(),
         challenges: challenges.into_iter().map(challenge).collect(),
     })

@@ -12,6 +12,7 @@ use crate::features::story::notes;
 use crate::lesson::Passage;
 use crate::lesson::code::Code;
 use crate::lesson::pasted::Source;
+use crate::lesson::verdict::Accepted;
 use crate::model::action::{Action, LeaveAction, OpenAction, PageAction};
 use crate::model::activity::PlaceId;
 use crate::model::input::Input;
@@ -226,7 +227,8 @@ fn a_solution_with_captions_has_the_events_that_were_graded() {
     let results = tab.model.visitor.marking.results().cloned().unwrap();
     for (position, submission) in results.class.submissions.iter().enumerate() {
         let code = Code::read(submission.code().unwrap()).unwrap();
-        let challenge = &results.judgements[position].verdict.as_ref().unwrap().challenge;
+        let Ok(Accepted::Challenge(confirmed)) = &results.judgements[position].verdict else { panic!() };
+        let challenge = &confirmed.challenge;
         let (graded, grade) = challenge.play(&code.acts, code.end).unwrap();
         send(&mut tab, MarksAction::OpenSolution(position));
         let captions = grade.actions + 2;

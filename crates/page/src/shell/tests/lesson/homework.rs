@@ -5,6 +5,7 @@ use crate::features::guide::stops;
 use crate::features::lessons::homework;
 use crate::features::lessons::link::read_homework;
 use crate::features::share::state::ShareAction;
+use crate::lesson::homework::Item;
 use crate::model::msg::Msg;
 use crate::model::parameters::Parameters;
 use crate::shell::visit::address;
@@ -44,7 +45,10 @@ fn the_address_and_a_shared_link_keep_the_homework() {
 
 #[test]
 fn a_faulty_name_does_not_block_the_other_challenges() {
-    assert_eq!(read_homework(&Parameters::parse("#homework=a%2Cb,%20c,,a,../d,e).")), ["a", "b", "c", "e"]);
+    assert_eq!(
+        read_homework(&Parameters::parse("#homework=a%2Cb,%20c,,a,../d,e).")),
+        ["a", "b", "c", "e"].map(Item::parse)
+    );
     let mut model = open_address("#homework=no-such,elect-s3");
     assert!(model.open_lesson().error().is_some());
     assert_eq!(press_next(&mut model), Some(1));

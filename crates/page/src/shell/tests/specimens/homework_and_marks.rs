@@ -5,6 +5,7 @@ use super::*;
 use crate::features::lessons::homework::{get_identity, make_hand_in};
 use crate::features::runs::storage::Storage;
 use crate::lesson::data::Part;
+use crate::lesson::homework::Item;
 use crate::model::input::Input;
 use crate::model::panes::Pane;
 use crate::recording::link::locks::Lock;
@@ -31,7 +32,7 @@ fn a_homework_link_opens_with_its_label_and_its_locks() {
         let model = page_fixture::at_address(addresses.lines().find_map(|it| it.strip_prefix(name)).unwrap());
         let homework = model.open_lesson().homework();
         assert_eq!(homework.label, label);
-        assert_eq!(homework.challenges, ["elect-s3", "stop-the-service"]);
+        assert_eq!(homework.items, ["elect-s3", "stop-the-service"].map(|id| Item::Challenge(id.into())));
         assert!(model.visitor.locks.has(Lock::Hints) && model.visitor.locks.has(Lock::Solutions));
     }
 }
@@ -52,7 +53,7 @@ fn a_student_keeps_their_attempt_their_identities_and_their_browsers_mark() {
     let mut homework = model.open_lesson().homework().clone();
     let hand_in = make_hand_in(&homework, &model.visitor.course).unwrap();
     assert_eq!((&*hand_in.sender.identity, hand_in.sender.browser_mark), ("s-1024", 5_977_906_749_518_173));
-    assert!(hand_in.challenges[0].1.is_some());
+    assert!(hand_in.items[0].1.is_some());
     homework.label.clear();
     assert_eq!(get_identity(&homework, &model.visitor.course), "Ana Núñez");
 }

@@ -144,7 +144,7 @@ fn the_links_for_homework_a_result_and_a_puzzle_open() {
     let addresses = specimen("1884b4c1/addresses.txt");
     let visit =
         |name| open_address(addresses.lines().find_map(|line| line.strip_prefix(name)).unwrap().trim());
-    assert_eq!(visit("homework").open_lesson().homework().challenges, ["elect-s3", "stop-the-service"]);
+    assert_eq!(visit("homework").open_lesson().homework().fragment(), "#homework=elect-s3,stop-the-service");
     let mut result = visit("result");
     update(&mut result, Input::JudgeNext);
     assert!(result.visitor.marking.results().unwrap().judgements[0].verdict.is_ok());
