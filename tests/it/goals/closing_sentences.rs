@@ -77,7 +77,7 @@ const CLOSINGS: &[Closing] = &[
             matches!(note, Note::SteppedDown { was: "leader", why: SteppedDown::HigherTerm })
         }) && run.has_note(1, |note| matches!(note, Note::Follows { .. }))
     }),
-    ("do-it-twice", "One click, counted more than once", |run| {
+    ("do-it-twice", "One click, carried out more than once", |run| {
         run.requests.iter().any(|it| !it.command.reads_only() && run.applied_indexes(it).len() > 1)
     }),
     ("elect-s3", "S3 asked for votes in a new term", |run| has_won(run, 3, false)),

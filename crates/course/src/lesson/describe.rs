@@ -16,6 +16,8 @@ pub fn describe(condition: &Condition) -> String {
     let not = u32::from(negated);
     let whole = |clause: Phrase| if negated { phrase!("goal.not", clause = clause) } else { clause };
     let phrase = match &condition.claim {
+        // A leader of an older term may still wear its crown.
+        Claim::Leader(Some(id)) if negated => phrase!("goal.leads_not", s = *id),
         Claim::Leader(Some(id)) => phrase!("goal.leads", s = *id, not = not),
         Claim::Leader(None) => phrase!("goal.leader", not = not),
         Claim::Fields(who, fields) => match (who, &fields[..]) {
@@ -50,6 +52,10 @@ pub fn describe(condition: &Condition) -> String {
             ExpectedFate::Happened => phrase!("goal.happened", c = *id),
             ExpectedFate::RuledOut => phrase!("goal.ruled_out", c = *id),
         }),
+        // `INCR` is a write too, but its answer is a number.
+        Claim::Write(None, properties) if !negated && matches!(properties[..], [WriteProperty::Ok]) => {
+            phrase!("goal.any_ok")
+        }
         Claim::Write(client, properties) => {
             let what = join(properties.iter().map(describe_property).collect());
             match client {
@@ -165,6 +171,8 @@ mod tests {
     fn conditions_are_described_in_plain_english() {
         for (text, expected) in [
             ("leader S4", "S4 is the leader"),
+            ("not leader S1", "S1 is not the leader of the newest term"),
+            ("write OK", "a write has got the answer OK, as a SET does"),
             ("not leader", "the newest term has no leader"),
             ("all term>=4", "every running server is in term 4 or higher"),
             ("not all term=4", "it is not true that every running server is in term 4"),

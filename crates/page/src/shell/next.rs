@@ -2,6 +2,7 @@
 
 use crate::base::direction::Direction;
 use crate::features::article;
+use crate::features::commands::action::Command;
 use crate::features::guide::stops;
 use crate::features::guide::stops::state::Stops;
 use crate::features::inside::state::InsideAction;
@@ -45,6 +46,13 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
         model.page().with_run().and_then(|page| article::find_unused_page_key(&page, direction))
     {
         article::pass_key(&mut model.surface.article, key);
+    } else if let Some(request) = model
+        .page()
+        .with_run()
+        .filter(|_| direction == Direction::Onward)
+        .and_then(|page| lessons::requests::find_postponed(page.lesson()?, &page.run.timeline))
+    {
+        return Some(Command::Pressed(request).into());
     } else if model.page().with_run().and_then(|page| story::find_way_back(&page)).is_some() {
         model.with_run(|run, role, cx| story::go(run, role, cx, direction));
     } else if let Some(msg) = model

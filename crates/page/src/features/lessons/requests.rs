@@ -1,16 +1,17 @@
 //! The client requests in a step's script, so that the picture and the Write button match the step's text.
 
 use crate::base::label::command_label;
-use crate::features::lessons::place::SolutionState;
+use crate::features::lessons::place::{AnswerState, SolutionState};
 use crate::features::lessons::state::LessonState;
 use crate::lesson::data::{Part, Task};
 use crate::lesson::means::{self, parse_lines};
 use crate::raft::ServerId;
 use crate::script::Line;
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::{ClientId, Statement};
+use crate::sim::statement::{ClientId, Operation, Statement};
 use crate::store::Command;
 use crate::story::Offer;
+use crate::timeline::Timeline;
 use crate::words::language::phrase;
 
 /// A client request that a step's text mentions but that has not been sent yet.
@@ -44,19 +45,40 @@ pub fn upcoming(lesson: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest>
 /// Returns the requests of idle clients, up to the first line that is neither a request nor a cut in the network.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn opening_requests(script: &str, cluster: &Cluster, is_task: bool) -> Vec<UpcomingRequest> {
+    let describe = |(client, operation): (ClientId, Operation)| UpcomingRequest {
+        client,
+        command: operation.command.to_string(),
+        server: operation.at,
+        is_task,
+    };
+    list_opening_operations(script, cluster).into_iter().map(describe).collect()
+}
+
+fn list_opening_operations(script: &str, cluster: &Cluster) -> Vec<(ClientId, Operation)> {
     let is_cut = |line: &Line| matches!(line, Line::Act(Statement::Cut(_) | Statement::Partition(_)));
     let requests = parse_lines(script).filter(|line| !is_cut(line)).map_while(|line| {
         let Line::Act(Statement::Ask { client, operation }) = line else { return None };
-        Some(UpcomingRequest {
-            client,
-            command: operation.command.to_string(),
-            server: operation.at,
-            is_task,
-        })
+        Some((client, operation))
     });
-    requests
-        .filter(|request| cluster.clients.get(&request.client).is_none_or(|client| client.open.is_none()))
-        .collect()
+    requests.filter(|(id, _)| cluster.clients.get(id).is_none_or(|client| client.open.is_none())).collect()
+}
+
+/// Returns a request that the open question has announced, and that a presenter's "what if" has yet to send.
+pub(crate) fn find_postponed(lesson: &LessonState, timeline: &Timeline) -> Option<Statement> {
+    let Part::Ask(ask) = &lesson.step()?.part else { return None };
+    if !lesson.at.is_improvised || lesson.at.answer != AnswerState::Open {
+        return None;
+    }
+    let (since, _) = lesson.at.left_at?;
+    let player = timeline.player();
+    let own = || player.recording().acts.iter().filter(|act| act.at >= since);
+    // A request before the last action would fork the run.
+    if player.executed_statement_count() < player.recording().acts.len() {
+        return None;
+    }
+    let announced = list_opening_operations(&ask.reveal, &player.checked().cluster).into_iter();
+    let mut statements = announced.map(|(client, operation)| Statement::Ask { client, operation });
+    statements.find(|statement| own().all(|act| act.statement != *statement))
 }
 
 /// Returns the solution of the task on screen, or its outline.

@@ -32,6 +32,21 @@ fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
 }
 
 #[test]
+fn a_what_if_goes_on_with_the_writes_that_the_question_announced() {
+    let mut model = present(Link::lesson("01-one-server", Some("more-than-half")));
+    enter_line(&mut model, "kill S2");
+    for _ in 0..4 {
+        learn(&mut model, Action::GoToStop(crate::base::direction::Direction::Onward));
+        learn(&mut model, LessonAction::Skip);
+    }
+    let acts = &model.run().timeline.player().recording().acts;
+    let lines = Vec::from_iter(acts.iter().map(|act| act.statement.to_string()));
+    let own = lines.rsplit(|line| line == "kill S2").next().unwrap();
+    assert!(model.page().is_away(), "{lines:?}");
+    assert!(matches!(own, [ann, bob] if ann.contains("x Ann") && bob.contains("x Bob")), "{own:?}");
+}
+
+#[test]
 fn the_clicker_says_that_the_solution_replaces_an_attempt() {
     let mut model = present(Link::lesson("01-one-server", None));
     enter_line(&mut model, "SET x 5");
