@@ -68,10 +68,10 @@ pub(crate) fn fork_from(
 }
 
 /// Renames the open branch, which a press has just begun with a load, after the fault that the press was for.
-pub(crate) fn name_after_fault(run: &mut Run, fault: &Statement) {
-    let renamed = name_choice(fault).and_then(|name| with_name(&run.branches, run.branches.open, &name));
+pub(crate) fn name_after_fault(branches: &mut Branches, fault: &Statement) {
+    let renamed = name_choice(fault).and_then(|name| with_name(branches, branches.open, &name));
     if let Some(all) = renamed {
-        run.branches.all = Rc::new(all);
+        branches.all = Rc::new(all);
     }
 }
 
@@ -119,7 +119,7 @@ fn open(run: &mut Run, role: &Role, cx: &mut Context, id: u32) {
         return;
     };
     push_step(run, role, cx);
-    let before = UndoStep::of(run, role.is_staged());
+    let before = UndoStep::of(run, role);
     let old = run.branches.open;
     save_branch(&mut run.branches, &before, old);
     run.branches.open = id;

@@ -308,7 +308,7 @@ pub fn send_now(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId)
     if run.timeline.is_present() && run.commands.queue.get(id).is_some() {
         branches::push_step(run, role, cx);
         release(run, role, cx, id);
-        branches::record_playhead(run);
+        branches::record_playhead(&mut run.branches, &run.timeline);
     }
 }
 
@@ -337,10 +337,10 @@ fn release(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
 /// Runs a line that the queue had. It belongs to the undo step and the branch in which it joined the queue.
 fn continue_branch(run: &mut Run, role: &mut Role, cx: &mut Context, line: EnteredLine, wait: Wait) {
     run.timeline.finish_seek();
-    let scope = std::mem::replace(&mut run.step_scope, StepScope::Releasing);
+    let scope = std::mem::replace(&mut run.branches.step_scope, StepScope::Releasing);
     // Nobody awaits the result, and *Commands* lists a refusal.
     _ = run_now(run, role, cx, line, Manner::Managed, wait);
-    run.step_scope = scope;
+    run.branches.step_scope = scope;
 }
 
 /// Prints the summary of a paste, if its last waiting line has just left the queue.

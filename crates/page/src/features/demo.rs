@@ -85,7 +85,7 @@ pub(crate) fn replace_run(
         origin: Origin::current(),
         // What the console has printed is about the run before the edit.
         console: Rc::default(),
-        ..UndoStep::of(run, role.is_staged())
+        ..UndoStep::of(run, role)
     };
     // The marks come first, because loading the run also saves it.
     run.demo.marks = find_marks(&run.demo, take);
@@ -93,7 +93,7 @@ pub(crate) fn replace_run(
     run.demo.marks_revision = Some(run.timeline.player().edition());
     run.guide.extends_demo = false;
     notes::show_as_story(run, role, cx);
-    branches::record_playhead(run);
+    branches::record_playhead(&mut run.branches, &run.timeline);
 }
 
 pub(crate) fn moment_after(act: &Timed) -> Moment {

@@ -8,8 +8,10 @@ pub mod origins;
 pub mod pending;
 pub mod plan;
 pub mod saved_run;
+pub mod saving;
 pub mod state;
 pub mod storage;
+pub mod warnings;
 
 /// How a new cluster begins to play.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,5 +1,6 @@
 //! Works out the layout, and opens and closes tools and menus.
 
+pub mod dialogs;
 pub mod layers;
 pub mod panes;
 pub mod preferences;
@@ -20,6 +21,7 @@ use crate::model::notice::Notice;
 use crate::model::page::{ActivityRef, Page};
 use crate::model::run::Run;
 use crate::model::screen::{Dialog, Screen};
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -144,12 +146,12 @@ pub(crate) fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
 }
 
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
-pub(crate) fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &str) {
+pub(crate) fn report_unsaved_picture(timeline: &mut Timeline, screen: &mut Screen, why: &str) {
     let text = phrase!("picture.failed", why = why).to_string();
     if screen.overlay() == Some(Overlay::Share) {
         screen.status = text;
     } else {
-        run.timeline.refuse(&text);
+        timeline.refuse(&text);
     }
 }
 

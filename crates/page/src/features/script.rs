@@ -14,6 +14,7 @@ use crate::features::rules::state::with_separators;
 use crate::features::runs::autosave;
 use crate::features::runs::loading;
 use crate::features::script::link::describe_wrong_lines;
+use crate::features::script::state::ScriptProgress;
 use crate::features::script::state::{Cases, ScriptAction, ScriptRunner};
 use crate::features::story::notes;
 use crate::model::action::Action;
@@ -24,6 +25,7 @@ use crate::model::run::Run;
 use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
+use crate::timeline::Timeline;
 use crate::timeline::last_statement::last_event_id;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
@@ -63,7 +65,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAct
         ScriptAction::Next => {
             line::run_next(run, role, cx);
             if run.script_progress.unfinished.is_some() {
-                start(run, true);
+                start(&mut run.script_progress, &mut run.timeline, true);
             }
         }
         ScriptAction::Rest => run_remaining(run, role, cx),
@@ -153,16 +155,16 @@ pub(crate) fn open_and_run(run: &mut Run, role: &mut Role, cx: &mut Context, scr
 
 /// Runs the remaining lines, starting with the next one at once.
 fn run_remaining(run: &mut Run, role: &mut Role, cx: &mut Context) {
-    start(run, false);
+    start(&mut run.script_progress, &mut run.timeline, false);
     // Run the first line outside the batch, so that it creates the undo step.
     line::run_next(run, role, cx);
     run_batch(run, role, cx);
 }
 
 /// Lets the script go on in the next frames.
-fn start(run: &mut Run, stops_after_line: bool) {
-    run.timeline.start_script();
-    Rc::make_mut(&mut run.script_progress).stops_after_line = stops_after_line;
+fn start(progress: &mut Rc<ScriptProgress>, timeline: &mut Timeline, stops_after_line: bool) {
+    timeline.start_script();
+    Rc::make_mut(progress).stops_after_line = stops_after_line;
 }
 
 /// Runs one frame's batch of lines.
@@ -177,7 +179,7 @@ pub(crate) fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
     {
         let left = run.script.as_ref().map_or(0, |script| script.lines.len() - script.lines_run);
         run.timeline.set_batching(left > UNBATCHED_LINES);
-        undo::end_step(run);
+        undo::end_step(&mut run.branches);
         if !line::run_next(run, role, cx)
             || run.script_progress.stops_after_line && run.script_progress.unfinished.is_none()
         {

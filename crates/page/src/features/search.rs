@@ -14,6 +14,8 @@ pub mod state;
 use std::rc::Rc;
 
 pub use crate::features::search::state::Item;
+use crate::model::activity::Activity;
+use crate::model::context::Context;
 
 use crate::base::direction::Direction;
 use crate::features::search::action::PaletteAction;
@@ -91,4 +93,11 @@ pub(crate) fn apply_input(screen: &mut Screen, change: PaletteAction) -> Option<
         }
     }
     None
+}
+
+/// Rebuilds the open palette's items, keeping its query.
+pub(crate) fn rebuild(activity: &Activity, cx: &mut Context) {
+    if cx.screen.dialog == Some(Dialog::Palette) {
+        cx.screen.palette = Rc::new(Palette::of(&cx.page_of(activity), cx.screen.palette.query()));
+    }
 }

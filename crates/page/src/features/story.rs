@@ -17,6 +17,7 @@ pub mod waiting_press;
 use crate::base::direction::Direction;
 use crate::features::branches::notes::open_story;
 use crate::features::demo;
+use crate::features::guide::state::Guide;
 use crate::features::lessons::LessonAction;
 use crate::model::action::Action;
 use crate::model::activity::{Move, Role, Story};
@@ -26,6 +27,7 @@ use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::raft::Time;
 use crate::story::turning::stops::{self, Outcome, Position};
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::timeline::segment::{Segment, SegmentKind, is_note};
 use crate::timeline::stop_search::{PressKind, find_end_of_repeats};
@@ -54,7 +56,8 @@ pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction
             Direction::Back => found.is_none_or(|(at, _)| at <= left_at),
             Direction::Onward => found.is_none() || only_repeats(run),
         };
-        if returns && direction == Direction::Onward && announce_return(run, cx) {
+        if returns && direction == Direction::Onward && announce_return(&mut run.guide, &mut run.timeline, cx)
+        {
             return;
         }
         return if returns {
@@ -81,17 +84,17 @@ pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction
 }
 
 /// Says that the next press leaves the "what if". Returns false if that has been said at this moment.
-fn announce_return(run: &mut Run, cx: &mut Context) -> bool {
-    let here = Some((run.timeline.player().edition(), run.timeline.player().time_and_event_count()));
-    if std::mem::replace(&mut run.guide.announced_return, here) == here {
+fn announce_return(guide: &mut Guide, timeline: &mut Timeline, cx: &Context) -> bool {
+    let here = Some((timeline.player().edition(), timeline.player().time_and_event_count()));
+    if std::mem::replace(&mut guide.announced_return, here) == here {
         return false;
     }
     // A pause that counts as chosen would show its own hint in place of the remark.
-    run.timeline.playback_mut().pause(Pause::Waiting);
-    run.timeline.playback_mut().forget_choice();
+    timeline.playback_mut().pause(Pause::Waiting);
+    timeline.playback_mut().forget_choice();
     let sentence =
         if cx.lecture.is_on() { phrase!("stops.returns.lecture") } else { phrase!("stops.returns") };
-    run.timeline.remark(sentence.to_string());
+    timeline.remark(sentence.to_string());
     true
 }
 
@@ -148,9 +151,9 @@ fn go_to_caption(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Di
 }
 
 /// Goes to the latest moment. Outside the presenter view, the author of a demo goes on recording there.
-pub fn go_to_end(run: &mut Run, role: &Role, cx: &mut Context) {
-    run.timeline.go_to_latest();
-    run.guide.extends_demo |= role.behaviour(cx.surface).extends_prepared_run();
+pub fn go_to_end(guide: &mut Guide, timeline: &mut Timeline, role: &Role, cx: &Context) {
+    timeline.go_to_latest();
+    guide.extends_demo |= role.behaviour(cx.surface).extends_prepared_run();
 }
 
 /// Jumps to the caption of this number, counted from 1, or to the beginning for 0.

@@ -119,6 +119,12 @@ impl Context<'_> {
         self.lecture.is_on()
     }
 
+    /// Returns what a view would read now, in any activity.
+    pub(crate) fn page_of<'a>(&'a self, activity: &'a Activity) -> Page<'a> {
+        let Context { visitor, surface, services, visit, lecture, .. } = *self;
+        Page { visitor, surface, services, visit, lecture, screen: self.screen, activity: activity.borrow() }
+    }
+
     /// Returns what a view would read now.
     #[inline(never)] // Otherwise each caller would grow by all the fields.
     pub fn page<'a>(&'a self, run: &'a Run, role: &'a Role) -> RunPage<'a> {

@@ -106,6 +106,11 @@ impl<'a> Page<'a> {
         matches!(self.activity, ActivityRef::Puzzle(_) | ActivityRef::Practice(_))
     }
 
+    /// Returns whether a clicker's keys count. They also bring a blank screen back outside the presenter view.
+    pub(crate) fn takes_clicker_keys(&self) -> bool {
+        self.surface.has_clicker() || self.screen.is_blank
+    }
+
     pub fn is_dark(&self) -> bool {
         self.surface.is_dark(self.visitor.preferences.theme)
     }

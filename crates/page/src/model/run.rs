@@ -1,7 +1,7 @@
 //! A run, the position in it, and all that the page knows about it.
 
 use crate::base::selection::Selection;
-use crate::features::branches::state::{Branches, StepScope};
+use crate::features::branches::state::Branches;
 use crate::features::chart::state::ChartState;
 use crate::features::commands::console::issued::Listing;
 use crate::features::commands::console::line::LineContent;
@@ -16,6 +16,7 @@ use crate::features::inside::state::Inside;
 use crate::features::log_editor::state::LogEditor;
 use crate::features::reads::Comparison;
 use crate::features::runs::state::TextHash;
+use crate::features::runs::warnings::Warnings;
 use crate::features::script::state::{ScriptProgress, ScriptRunner};
 use crate::features::why::state::OpenExplanation;
 use crate::model::layout::Tool;
@@ -53,18 +54,11 @@ pub struct Run {
     pub chart: ChartState,
     /// The run's branches and the undo stack.
     pub branches: Branches,
-    /// Whether the message that is being applied has its undo step yet.
-    pub step_scope: StepScope,
     pub compare: Compare,
     /// The open script file.
     pub script: Option<Rc<ScriptRunner>>,
     pub script_progress: Rc<ScriptProgress>,
-    /// Whether the run was opened from storage, and hasn't been replayed far enough to know if a statement is refused.
-    pub is_unverified: bool,
-    /// Whether the user has been warned that this version plays the run differently.
-    pub told_of_origin: bool,
-    /// Whether the user has been warned about the run's memory use.
-    pub is_large: bool,
+    pub warnings: Warnings,
     pub guide: Guide,
     pub demo: Demo,
     pub commands: Commands,
@@ -110,10 +104,7 @@ impl Run {
             compare: Compare::default(),
             script: None,
             script_progress: Rc::default(),
-            step_scope: StepScope::default(),
-            is_unverified: false,
-            is_large: false,
-            told_of_origin: false,
+            warnings: Warnings::default(),
             guide: Guide::default(),
             demo: Demo::default(),
             commands: Commands::default(),
@@ -138,7 +129,6 @@ impl Run {
         self.branches = old.branches;
         self.branches.begin();
         self.commands.succeed(old.commands, &self.timeline);
-        self.step_scope = old.step_scope;
         // The next step of a lesson often continues the same run. Check the History's layout again instead of clearing
         // it, so that the picture doesn't jump.
         self.viewport = old.viewport;
@@ -146,6 +136,12 @@ impl Run {
         // The answer and the notice were about the previous run.
         screen.close_if_open(Tool::Why);
         screen.notice = None;
+    }
+
+    /// Renames the run, also in its undo steps, and returns the old name.
+    pub(crate) fn rename(&mut self, name: String) -> String {
+        self.branches.renamed(&self.name, &name);
+        std::mem::replace(&mut self.name, name)
     }
 
     /// Brings the features up to date with what has happened to the timeline. Returns whether there is something to save.

@@ -53,6 +53,21 @@ impl Place {
     pub fn new(activity: Activity) -> Place {
         Place { activity, screen: Screen::default(), lecture: Lecture::default() }
     }
+
+    /// Ends what lasts only for a moment, and so shouldn't come back with the place.
+    pub(crate) fn end_moment(&mut self, keeps_dialog: bool) {
+        if let Some(run) = self.activity.run_mut() {
+            run.hovered = None;
+            run.timeline.set_batching(false);
+            run.timeline.playback_mut().held = false;
+        }
+        let screen = &mut self.screen;
+        screen.notice = None;
+        screen.is_blank = false;
+        screen.parting = false;
+        screen.palette = Rc::default();
+        screen.dialog.take_if(|_| !keeps_dialog);
+    }
 }
 
 /// What the visit knows about a place.

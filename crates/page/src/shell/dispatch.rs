@@ -27,7 +27,7 @@ use crate::features::puzzles::state::PuzzleAction;
 use crate::features::result_codes;
 use crate::features::result_codes::state::MarksAction;
 use crate::features::runs::NewPace;
-use crate::features::screen::{self, layers, panes, preferences};
+use crate::features::screen::{self, dialogs, layers, panes, preferences};
 use crate::features::script;
 use crate::features::search::action::PaletteAction;
 use crate::features::search::{self as palette, ChosenAction};
@@ -159,9 +159,9 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Show(Dialog::Palette) => shell::palette::open(model),
         Action::Show(Dialog::Picture) => {
             sharing::update(model, ShareAction::Show);
-            settings::open_dialog(model, Dialog::Picture);
+            model.with_activity(|activity, cx| dialogs::open(activity, cx, Dialog::Picture));
         }
-        Action::Show(dialog) => settings::open_dialog(model, dialog),
+        Action::Show(dialog) => model.with_activity(|activity, cx| dialogs::open(activity, cx, dialog)),
         Action::Escape => {
             if layers::passes_on_escape(&model.page()) {
                 article::pass_key(&mut model.surface.article, "Escape");
@@ -181,7 +181,7 @@ fn seek(run: &mut Run, role: &Role, cx: &mut Context, action: SeekAction) {
         }
         SeekAction::Start => run.timeline.go_to_start(),
 
-        SeekAction::Latest => story::go_to_end(run, role, cx),
+        SeekAction::Latest => story::go_to_end(&mut run.guide, &mut run.timeline, role, cx),
         SeekAction::ToTime(time) => run.timeline.seek(time),
         SeekAction::GoTo(target) => run.timeline.go_to(target),
         SeekAction::BeforeViolation => run.timeline.go_before_violation(),
@@ -255,7 +255,7 @@ fn open(model: &mut Model, action: OpenAction) {
         }
         OpenAction::RepairByEntry => model.with_run(repair::replay_by_entry),
         OpenAction::Saved(name) => {
-            if saving::may_leave(model) {
+            if model.place.may_leave() {
                 saving::schedule_save(model);
                 model.effects.push(Effect::FetchRun(name));
             }
@@ -315,7 +315,7 @@ pub(super) fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) 
     let (index, glossary) = (model.visitor.course.index().clone(), model.visitor.course.glossary().clone());
     handle(model);
     if *model.visitor.course.index() != index || *model.visitor.course.glossary() != glossary {
-        shell::palette::rebuild(model);
+        model.with_activity(|activity, cx| palette::rebuild(activity, cx));
     }
 }
 

@@ -149,7 +149,7 @@ fn press_key(model: &mut Model, press: &KeyPress, at: f64) {
     }
     // A puzzle has no field for words, and a stray key must not leave it.
     if model.page().policy().owner() == Owner::NoRun {
-        let has_clicker = model.surface.has_clicker() || model.place.screen.is_blank;
+        let has_clicker = model.page().takes_clicker_keys();
         let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker);
         let shortcut = presented.or_else(|| keys::message_for(press));
         if let Some(action) =

@@ -12,7 +12,6 @@ use crate::model::run::Run;
 use crate::model::visit::Place;
 use crate::shell::drafts;
 use crate::shell::model::Model;
-use crate::shell::saving;
 use crate::why::Subject;
 use crate::words::language::phrase;
 
@@ -35,7 +34,7 @@ pub fn open(model: &mut Model) {
 
 /// Leaves whatever is open for the cluster's present.
 fn start(model: &mut Model) {
-    if !saving::may_leave(model) {
+    if !model.place.may_leave() {
         let why = model.place.screen.status.clone();
         return warn(&mut model.place, why);
     }

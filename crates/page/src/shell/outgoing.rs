@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use crate::features::commands::transcript;
+use crate::features::screen::preferences;
 use crate::model::activity::HistoryChange;
 use crate::model::page::ActivityRef;
+use crate::model::run::Run;
 use crate::shell::model::Model;
-use crate::shell::settings;
 use crate::words::language::current::has_paper_words;
 
 #[derive(Default)]
@@ -43,7 +44,10 @@ impl Model {
     pub fn select_words(&mut self) {
         let page = self.page();
         if !matches!(page.activity, ActivityRef::Loading(_)) && page.has_paper_words() != has_paper_words() {
-            settings::select_words(self);
+            preferences::select_words(
+                self.page().has_paper_words(),
+                self.place.activity.run_mut().map(Run::as_mut),
+            );
             self.refresh_transcript();
         }
     }

@@ -1,12 +1,11 @@
 //! Applies a reply if its ticket is still valid. A reply never ends a job, but it can lead to an action that does.
 
-use crate::features::be_a_server;
 use crate::features::lessons::course::{loading, progress_file, students};
 use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
-use crate::features::runs::origins;
 use crate::features::screen;
 use crate::features::share::dialog;
+use crate::features::{self, be_a_server};
 use crate::model::action::OpenAction;
 use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
@@ -71,7 +70,7 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::PuzzleSolved(solution) => model.with_puzzle(|open, _| puzzles::accept(open, *solution)),
         Reply::Languages(languages) => {
             model.services.languages = languages;
-            shell::palette::rebuild(model);
+            model.with_activity(|activity, cx| features::search::rebuild(activity, cx));
         }
         Reply::SavedRun { name, text } => return act(model, OpenAction::Text { name, text }.into()),
         Reply::File { name, text } => return act(model, OpenAction::File { name, text }.into()),
@@ -87,11 +86,11 @@ fn update(model: &mut Model, reply: Reply) {
         }
         Reply::Copied(is_done) => dialog::report_copy(&mut model.place.screen.sharing, is_done),
         Reply::ReleaseFound(address) => {
-            model.with_run(|run, _, cx| origins::add_release_button(run, &mut cx.screen.notice, address))
+            model.with_run(|run, _, cx| run.warnings.add_release_button(&mut cx.screen.notice, address))
         }
         Reply::PictureCopied(name) => screen::report_copied_picture(&mut model.place.screen, &name),
         Reply::PictureFailed(why) => {
-            model.with_run(|run, _, cx| screen::report_unsaved_picture(run, cx.screen, &why))
+            model.with_run(|run, _, cx| screen::report_unsaved_picture(&mut run.timeline, cx.screen, &why))
         }
         Reply::Failed(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
     }

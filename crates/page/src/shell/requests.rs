@@ -12,6 +12,7 @@ use crate::features::puzzles::state::Puzzles;
 use crate::features::real_servers::orders;
 use crate::features::result_codes::state::Marking;
 use crate::features::runs::pending;
+use crate::features::runs::saving::save_closed_run;
 use crate::model::activity::{Activity, Role};
 use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;
@@ -168,7 +169,12 @@ fn carry_out_one(model: &mut Model, request: Request) {
             model.effects.push(Effect::SavePreferences);
         }
         Request::Save => saving::schedule_save(model),
-        Request::SaveClosed(run) => saving::save_closed_run(model, run),
+        Request::SaveClosed(run) => save_closed_run(
+            &mut model.services.pending,
+            &mut model.visitor.saved_runs,
+            &mut model.effects,
+            run,
+        ),
         Request::Storage(request) => model.request_storage(request),
         Request::Remember(line) => model.visitor.input_history.add(&line),
         Request::Order(statement) => {

@@ -104,8 +104,7 @@ fn rename(model: &mut Model, wanted: &str) {
         return;
     };
     let name = model.visitor.saved_runs.unique_name(wanted);
-    let old = std::mem::replace(&mut run.name, name.clone());
-    run.branches.renamed(&old, &name);
+    let old = run.rename(name.clone());
     model.place.lecture.rename_run(&mut model.visitor.lecture, &old, &name);
     model.visit.claim_run(&name);
     if needs_saving(&model.page()) {

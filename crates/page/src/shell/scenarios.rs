@@ -35,7 +35,7 @@ pub(crate) fn open_story(model: &mut Model, story: Story, script: &str, name: &s
     model.with_run(|run, _, cx| {
         run.timeline.restore(BEGINNING, end);
         run.name = cx.visitor.saved_runs.unique_name(name);
-        opening::begin(run, cx, story);
+        opening::begin(&mut run.guide, &mut run.timeline, cx, story);
     });
     true
 }

@@ -78,7 +78,7 @@ pub(crate) fn open_route(model: &mut Model, route: Route) {
     // `lock` itself keeps the notice about a run from another version.
     let warning = model.place.screen.notice.clone().filter(|_| {
         model.place.screen.notice != earlier_notice
-            && !model.activity().run().is_some_and(|run| run.told_of_origin)
+            && !model.activity().run().is_some_and(|run| run.warnings.has_warned_of_origin())
     });
     model.place.screen.unknown_lock = route.unknown_lock;
     lock(model, route.locks);
@@ -123,7 +123,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         }
         Target::Script { text, slowdown } => {
             open_script(model, link::record(&text, slowdown)?)?;
-            model.with_run(|run, _, _| subject::keep_comments(run, &text));
+            model.with_run(|run, _, _| subject::keep_comments(&mut run.branches, &text));
         }
         Target::Run(run) => open_link(model, *run.map_err(|why| why.to_string())?)?,
     }
@@ -209,12 +209,10 @@ pub fn lock(model: &mut Model, locks: Locks) {
     model.visitor.locks =
         Lock::ALL.into_iter().filter(|lock| locks.has(*lock)).fold(model.visitor.locks, Locks::with);
     if !locks.is_empty() {
-        let origin = model
-            .place
-            .screen
-            .notice
-            .take()
-            .filter(|_| model.place.activity.run().is_some_and(|run| run.told_of_origin));
+        let origin =
+            model.place.screen.notice.take().filter(|_| {
+                model.place.activity.run().is_some_and(|run| run.warnings.has_warned_of_origin())
+            });
         model.with_context(show_locks);
         if let (Some(notice), Some(origin)) = (&mut model.place.screen.notice, origin) {
             notice.text = with_gap(&origin.text) + &notice.text;

@@ -6,7 +6,6 @@ use crate::features::chart;
 use crate::features::commands::console::state::InputHistory;
 use crate::features::history;
 use crate::features::lessons::course::Course;
-use crate::features::runs::origins;
 use crate::features::runs::pending::Request;
 use crate::features::runs::state::SavedRuns;
 use crate::lesson::view::View;
@@ -60,7 +59,7 @@ impl Model {
         }
         model.with_run(|run, role, cx| {
             input.close_up.into_iter().for_each(|server| run.step_inside(cx.screen).open(server));
-            origins::warn(run, &mut cx.screen.notice, cx.effects);
+            run.warnings.sync(&run.timeline, &mut run.commands, cx);
             chart::sync(run, role, cx, None);
             history::sync(run, role, cx, None);
             run.inside.sync(&run.timeline, run.selection, role, cx.screen, None);

@@ -48,7 +48,7 @@ impl WordTracker {
 pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Action)) {
     let key = &press.key;
     model.services.live.iter_mut().for_each(|live| live.hold_orders());
-    let has_clicker = model.surface.has_clicker() || model.place.screen.is_blank;
+    let has_clicker = model.page().takes_clicker_keys();
     // While the History is shown, + and - zoom the History, and don't change the size of the text.
     let shortcut = keys::message_for(press);
     let zooms =

@@ -24,8 +24,6 @@ use crate::features::lessons::course::Course;
 use crate::features::lessons::state::LessonState;
 use crate::features::real_servers::banner::Banner;
 use crate::features::real_servers::orders;
-use crate::features::runs::loading;
-use crate::features::runs::origins;
 use crate::features::screen::layers::{self, Layer};
 use crate::features::script;
 use crate::features::story::{self, Navigator};
@@ -65,9 +63,9 @@ fn apply_message(model: &mut Model, msg: Msg) -> bool {
         other => !other.is_continuous(),
     } || model.activity().run().is_some_and(|run| run.timeline.is_finding_stop());
     let had_commands = model.place.screen.tool() == Some(Tool::Commands);
-    model.with_run(|run, _, _| run.step_scope = StepScope::Empty);
+    model.with_run(|run, _, _| run.branches.step_scope = StepScope::Empty);
     let mut needs_full_render = change(model, msg);
-    model.with_run(|run, _, _| run.step_scope = StepScope::Off);
+    model.with_run(|run, _, _| run.branches.step_scope = StepScope::Off);
     // On a small screen, a field that kept the focus would lie over the ring.
     if had_commands && model.place.screen.tool().is_none() && model.surface.is_small {
         model.effects.push(Effect::LeaveLine);
@@ -284,12 +282,7 @@ pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
 
 /// Updates all derived state for the current playhead.
 fn sync_views(model: &mut Model, wall: Option<f64>) {
-    model.with_run(|run, _, cx| {
-        if run.is_unverified {
-            loading::report_alteration(run, &mut cx.screen.notice);
-        }
-        origins::warn(run, &mut cx.screen.notice, cx.effects)
-    });
+    model.with_run(|run, _, cx| run.warnings.sync(&run.timeline, &mut run.commands, cx));
     if (wall.is_none() || model.place.lecture.has_passed_press()) && playing::needs_sync(&model.page()) {
         shell::lecture::sync(model);
     }
@@ -299,7 +292,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
 fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>) {
     lessons::sync::sync_step(run, role, cx);
     story::sync(run, role, cx);
-    resume_after_message(run);
+    resume_after_message(&mut run.guide, &mut run.timeline, run.selection);
     guide::sync(&run.guide, &mut run.timeline, cx.services.live.is_some());
     screen::sync(run, cx.screen);
     run.timeline.throttle(wall, run.viewport.is_scrubbing());
@@ -353,7 +346,7 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
         }
         let seen = last_event_id(run.timeline.player());
         timeline::jump(run, |run| {
-            if !lessons::show::advance(run, wall) {
+            if !lessons::show::advance(&mut run.timeline, wall) {
                 run.timeline.play(wall);
             } else if !run.timeline.playback().playing {
                 Navigator::new(run, role, cx).arrive_at_once();

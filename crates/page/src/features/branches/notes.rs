@@ -28,10 +28,12 @@ pub fn insert(run: &mut Run, text: &str) -> Result<(), Refused> {
 pub fn delete(run: &mut Run, role: &Role, cx: &mut Context, event: EventId) {
     run.timeline.playback_mut().pause(Pause::Waiting);
     branches::push_step(run, role, cx);
-    let Some(position) = run.timeline.remove_note(event) else { return branches::discard_step(run, role) };
+    let Some(position) = run.timeline.remove_note(event) else {
+        return branches::discard_step(&mut run.branches, &run.timeline, role);
+    };
     run.output_mut().shift_after(position, -1);
     forget_event_ids(run);
-    branches::record_playhead(run);
+    branches::record_playhead(&mut run.branches, &run.timeline);
 }
 
 /// Leaves a "what if" for the branch with the story, where the user left that branch.

@@ -23,6 +23,8 @@ pub struct Branches {
     pub is_step_again: bool,
     /// Whether an action that can be undone has happened since the shell last looked.
     pub has_new_step: bool,
+    /// Whether the message that is being applied has its undo step yet.
+    pub(crate) step_scope: StepScope,
 }
 
 impl Branches {
@@ -79,7 +81,12 @@ pub enum BranchAction {
 impl Branches {
     /// Resets everything for a new run.
     pub fn begin(&mut self) {
-        *self = Branches::default();
+        self.succeed(Branches::default());
+    }
+
+    /// Goes on with other branches, in the middle of the same undo step.
+    pub(crate) fn succeed(&mut self, next: Branches) {
+        *self = Branches { step_scope: self.step_scope, ..next };
     }
 
     /// Clears the undo stack, because there is nothing to return to before the page's first run.

@@ -16,12 +16,18 @@ use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::recording::Recording;
 use crate::sim::statement::Statement;
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
 impl UndoStep {
-    /// Describes the run as it is now. `is_staged` says whether the run belongs to a lesson's step.
-    pub fn of(run: &Run, is_staged: bool) -> UndoStep {
+    /// Describes the run as it is now.
+    pub fn of(run: &Run, role: &Role) -> UndoStep {
+        UndoStep { is_step: role.is_staged() || run.branches.is_step_again, ..UndoStep::of_step(run) }
+    }
+
+    /// Describes the run of a lesson's step as it is now.
+    pub fn of_step(run: &Run) -> UndoStep {
         UndoStep {
             branches: run.branches.all.clone(),
             open: run.branches.open,
@@ -35,38 +41,38 @@ impl UndoStep {
             run_name: run.name.clone(),
             text_hash: run.seen,
             no_ending_after: run.demo.no_ending_after(),
-            is_step: is_staged || run.branches.is_step_again,
+            is_step: true,
         }
     }
 }
 
 /// Discards the latest undo step, because its action failed.
-pub(crate) fn discard_step(run: &mut Run, role: &Role) {
-    match run.step_scope {
+pub(crate) fn discard_step(branches: &mut Branches, timeline: &Timeline, role: &Role) {
+    match branches.step_scope {
         StepScope::Off => {}
-        StepScope::Begun => run.step_scope = StepScope::Empty,
+        StepScope::Begun => branches.step_scope = StepScope::Empty,
         StepScope::Empty | StepScope::Filled | StepScope::Releasing => return,
     }
-    if !run.timeline.is_batching()
-        && let Some(step) = run.branches.undo_stack.pop()
+    if !timeline.is_batching()
+        && let Some(step) = branches.undo_stack.pop()
     {
-        run.branches.is_step_again = step.is_step && role.is_away();
+        branches.is_step_again = step.is_step && role.is_away();
     }
 }
 
 /// Records where the latest action left the playhead, so that redo can return there.
-pub(crate) fn record_playhead(run: &mut Run) {
-    let here = run.timeline.moment();
-    let is_own = !run.timeline.is_batching() && run.step_scope != StepScope::Releasing;
-    if let Some(before) = run.branches.undo_stack.last_mut().filter(|_| is_own) {
+pub(crate) fn record_playhead(branches: &mut Branches, timeline: &Timeline) {
+    let here = timeline.moment();
+    let is_own = !timeline.is_batching() && branches.step_scope != StepScope::Releasing;
+    if let Some(before) = branches.undo_stack.last_mut().filter(|_| is_own) {
         before.playhead_after = Some(here);
     }
 }
 
 /// Lets the next action begin an undo step, although the message that is being applied may have one already.
-pub(crate) fn end_step(run: &mut Run) {
-    if matches!(run.step_scope, StepScope::Begun | StepScope::Filled) {
-        run.step_scope = StepScope::Empty;
+pub(crate) fn end_step(branches: &mut Branches) {
+    if matches!(branches.step_scope, StepScope::Begun | StepScope::Filled) {
+        branches.step_scope = StepScope::Empty;
     }
 }
 
@@ -83,11 +89,11 @@ fn begins_step(scope: &mut StepScope) -> bool {
 /// Pushes an undo step, unless the message that is being applied has one. Call this before an action that can be undone.
 pub(crate) fn push_step(run: &mut Run, role: &Role, cx: &mut Context) {
     run.branches.has_new_step = true;
-    if run.timeline.is_batching() || !begins_step(&mut run.step_scope) {
+    if run.timeline.is_batching() || !begins_step(&mut run.branches.step_scope) {
         run.branches.is_step_again = false;
         return;
     }
-    let state = UndoStep::of(run, role.is_staged());
+    let state = UndoStep::of(run, role);
     run.branches.is_step_again = false;
     cx.request(Request::ForgetRedo);
     let branches = &mut run.branches;
@@ -112,11 +118,11 @@ pub(crate) fn replace_run<T>(
     if role.is_staged() || run.timeline.is_batching() {
         return begin(run, role, cx);
     }
-    let (before, mut done) = (UndoStep::of(run, role.is_staged()), run.branches.undo_stack.clone());
-    let mut scope = run.step_scope;
+    let (before, mut done) = (UndoStep::of(run, role), run.branches.undo_stack.clone());
+    let mut scope = run.branches.step_scope;
     let begun = begin(run, role, cx);
     done.extend(begins_step(&mut scope).then_some(before));
-    run.step_scope = if scope == StepScope::Begun { StepScope::Filled } else { scope };
+    run.branches.step_scope = if scope == StepScope::Begun { StepScope::Filled } else { scope };
     done.append(&mut run.branches.undo_stack);
     run.branches.undo_stack = done;
     trim_undo_stack(&mut run.branches);
@@ -161,7 +167,7 @@ pub fn undo(run: &mut Run, role: &Role, cx: &mut Context) {
         }
         return;
     };
-    let now = inverse_step(&state, UndoStep::of(run, role.is_staged()));
+    let now = inverse_step(&state, UndoStep::of(run, role));
     run.branches.redo_stack.push(now);
     restore(run, role, cx, state);
 }
@@ -173,7 +179,7 @@ pub fn redo(run: &mut Run, role: &Role, cx: &mut Context) {
     let Some(state) = run.branches.redo_stack.pop() else {
         return run.print(LineContent::Remark(phrase!("message.there_nothing_redo").to_string()));
     };
-    let now = inverse_step(&state, UndoStep::of(run, role.is_staged()));
+    let now = inverse_step(&state, UndoStep::of(run, role));
     run.branches.undo_stack.push(now);
     restore(run, role, cx, state);
 }
@@ -188,7 +194,7 @@ fn inverse_step(state: &UndoStep, now: UndoStep) -> UndoStep {
 }
 
 fn restore(run: &mut Run, role: &Role, cx: &mut Context, state: UndoStep) {
-    end_step(run);
+    end_step(&mut run.branches);
     run.branches.is_step_again = state.is_step && role.is_away();
     // A step's "what if" keeps its name, by which it is deleted now, and saved again after Redo.
     if state.run_name != run.name && !run.branches.is_step_again {
@@ -215,7 +221,7 @@ pub(crate) fn load_state(run: &mut Run, cx: &mut Context, state: &UndoStep) {
     {
         return run.print(LineContent::Remark(refused.to_string()));
     }
-    run.told_of_origin = false;
+    run.warnings.forget_origin();
     run.selection = None;
     run.explanation = None;
     run.viewport.doubt();

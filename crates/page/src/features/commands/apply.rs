@@ -64,12 +64,12 @@ pub(crate) fn simulate(
     };
     cx.screen.notice = None;
     if let Err(why) = done {
-        branches::discard_step(run, role);
+        branches::discard_step(&mut run.branches, &run.timeline, role);
         return Err(why.to_string());
     }
     let fork = departure.map(|departure| departure.fork(run, role, cx, statement));
     record_line(&mut run.commands, &mut run.timeline, line);
-    branches::record_playhead(run);
+    branches::record_playhead(&mut run.branches, &run.timeline);
     Ok(RunChange { before, fork })
 }
 
@@ -110,7 +110,7 @@ pub(crate) fn enqueue(
         .count();
     let turn = Some(Turn { after: after as u32, number: run.commands.queue.next_id() as u32 });
     run.commands.queue.push(statement.clone(), CommandLine { turn, ..line }, run.timeline.now());
-    branches::record_playhead(run);
+    branches::record_playhead(&mut run.branches, &run.timeline);
     fork
 }
 
@@ -121,7 +121,7 @@ pub(crate) fn begins_branch(page: &RunPage) -> bool {
         are_told(page) && !page.run.guide.extends_demo
             || !page.behaviour().extends_prepared_run() && is_item_without_captions(page)
     };
-    page.run.step_scope != StepScope::Releasing
+    page.run.branches.step_scope != StepScope::Releasing
         && (page.run.script.is_none()
             && (page.run.timeline.player().checked().cluster.is_replay() || leaves_story())
             || page.run.timeline.now() < page.run.timeline.latest()
@@ -143,7 +143,7 @@ impl Departure {
     /// Returns `None` if the statement continues the open branch.
     fn of(page: &RunPage, statement: &Statement) -> Option<Departure> {
         (!matches!(statement, Statement::Note(_)) && begins_branch(page)).then(|| Departure {
-            state: UndoStep::of(page.run, page.is_staged()),
+            state: UndoStep::of(page.run, page.role),
             playhead: page.run.listing().playhead,
             later_lines: (!are_told(page) && !is_item_without_captions(page))
                 .then(|| page.run.listing().copy_later_lines(&page.run.commands.queue)),

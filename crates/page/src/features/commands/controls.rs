@@ -134,7 +134,7 @@ fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements
     let branches = run.branches.all.len();
     commands::press(run, role, cx, statements);
     if let Some(fault) = fault.filter(|_| run.branches.all.len() > branches) {
-        crate::features::branches::name_after_fault(run, &fault);
+        crate::features::branches::name_after_fault(&mut run.branches, &fault);
     }
     // The chart shows what a fault costs the clients. With a rule off, the harm shows in the logs instead.
     if !run.timeline.frame().cluster.rules.are_modified() {

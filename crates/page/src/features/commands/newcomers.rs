@@ -71,6 +71,6 @@ impl Newcomers {
             // The links only change between servers that exist, so the cluster refuses none.
             _ = run.timeline.act(statement, CommandLine { continues: true, ..CommandLine::by(Author::Page) });
         }
-        branches::record_playhead(run);
+        branches::record_playhead(&mut run.branches, &run.timeline);
     }
 }

@@ -48,7 +48,7 @@ pub(super) fn apply(
         && cx.screen.tool() != Some(Tool::Inside)
         && let Some(end) = interrupted
     {
-        lessons::consequence::resume(run, SegmentKind::ActionEffect, end);
+        lessons::consequence::resume(&mut run.timeline, SegmentKind::ActionEffect, end);
     }
     result.map(|()| Outcome::Ran)
 }

@@ -11,6 +11,7 @@ use crate::features::demo::state::Demo;
 use crate::features::demo::state::{Backdrop, DemoAction, Draft, Mark, hash_last_line};
 use crate::features::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner};
 use crate::features::events::state::EventListAction;
+use crate::features::guide::state::Guide;
 use crate::features::guide::stops::state::Control;
 use crate::features::runs::state::show_name;
 use crate::features::story::notes;
@@ -154,10 +155,10 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: DemoAction)
         }
         DemoAction::DeleteEnding => {
             branches::push_step(run, role, cx);
-            omit_ending(run, cx);
+            omit_ending(&mut run.demo, &mut run.guide, &run.timeline, cx);
             let last_caption = notes::in_run(run.timeline.player()).count();
             notes::go_to_number(run, last_caption);
-            branches::record_playhead(run);
+            branches::record_playhead(&mut run.branches, &run.timeline);
         }
         DemoAction::Confirm(position) => {
             if let Some(Mark::Changed { caption, now, .. }) = run.demo.marks.remove(&position) {
@@ -215,9 +216,9 @@ fn can_insert(timeline: &Timeline, draft: &Draft, text: &str) -> bool {
 }
 
 /// Lets the demo end at its last caption.
-fn omit_ending(run: &mut Run, cx: &mut Context) {
-    run.demo.no_ending_after = hash_last_line(run.timeline.player().recording());
-    run.guide.ending = None;
+fn omit_ending(demo: &mut Demo, guide: &mut Guide, timeline: &Timeline, cx: &mut Context) {
+    demo.no_ending_after = hash_last_line(timeline.player().recording());
+    guide.ending = None;
     cx.save();
 }
 
@@ -272,7 +273,7 @@ fn edit(
     );
     // An edit adds no stop that the author didn't ask for, unless only that stop would play the new action.
     if run.guide.ending.is_some() && !had_ending && !ends_with_new_action {
-        omit_ending(run, cx);
+        omit_ending(&mut run.demo, &mut run.guide, &run.timeline, cx);
     }
     if take.captions.is_empty() {
         // Without captions there is no list, and so no button for Undo.

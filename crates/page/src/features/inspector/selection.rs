@@ -2,6 +2,7 @@
 
 use crate::base::selection::Selection;
 use crate::diagram::Target;
+use crate::features::guide::state::Guide;
 use crate::features::inspector::highlight;
 use crate::features::stage::actions;
 use crate::features::why;
@@ -9,6 +10,7 @@ use crate::model::action::SelectableKind;
 use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::run::Run;
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::why::Subject;
 use crate::words::language::phrase;
@@ -59,11 +61,11 @@ pub fn select(run: &mut Run, cx: &mut Context, selection: Option<Selection>) {
 }
 
 /// Ends the pause for a selected message once it is no longer selected, unless the user has acted or stepped meanwhile.
-pub(crate) fn resume_after_message(run: &mut Run) {
-    let is_selected = matches!(run.selection, Some(Selection::Message(_)));
-    let paused_at = run.guide.message_selected_at.take_if(|_| !is_selected);
-    if paused_at.is_some_and(|at| at == run.timeline.player().time_and_event_count()) {
-        run.timeline.playback_mut().lift(Pause::Chosen);
+pub(crate) fn resume_after_message(guide: &mut Guide, timeline: &mut Timeline, selection: Option<Selection>) {
+    let is_selected = matches!(selection, Some(Selection::Message(_)));
+    let paused_at = guide.message_selected_at.take_if(|_| !is_selected);
+    if paused_at.is_some_and(|at| at == timeline.player().time_and_event_count()) {
+        timeline.playback_mut().lift(Pause::Chosen);
     }
 }
 

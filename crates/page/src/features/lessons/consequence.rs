@@ -160,9 +160,9 @@ pub(crate) fn find_end_of_effect(run: &Run) -> Option<Moment> {
 }
 
 /// Goes on showing an effect that a reload or a refused action has interrupted.
-pub fn resume(run: &mut Run, shows: SegmentKind, end: Moment) {
-    let events = preview_events(run.timeline.player(), end, MAX_EVENTS);
-    play(&mut run.timeline, shows, &events, end, None);
+pub fn resume(timeline: &mut Timeline, shows: SegmentKind, end: Moment) {
+    let events = preview_events(timeline.player(), end, MAX_EVENTS);
+    play(timeline, shows, &events, end, None);
 }
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.
@@ -247,9 +247,9 @@ pub(crate) fn prepare_for_action(timeline: &mut Timeline) {
 }
 
 /// Skips to the end of a delivery, so that the next typed line sees its result.
-pub(crate) fn finish_delivery(run: &mut Run) {
-    let is_delivery = run.timeline.segment().is_some_and(|segment| segment.kind == SegmentKind::Delivery);
-    if is_delivery && run.timeline.is_within_segment() {
-        run.timeline.finish_segment();
+pub(crate) fn finish_delivery(timeline: &mut Timeline) {
+    let is_delivery = timeline.segment().is_some_and(|segment| segment.kind == SegmentKind::Delivery);
+    if is_delivery && timeline.is_within_segment() {
+        timeline.finish_segment();
     }
 }

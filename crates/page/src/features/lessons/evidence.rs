@@ -22,16 +22,16 @@ fn count_earlier_events(timeline: &Timeline) -> usize {
 }
 
 /// Removes the marks of messages that were lost before the step began. While the clock is off, they never expire.
-pub(super) fn hide_earlier_losses(run: &mut Run) {
-    let Some(oldest) = run.timeline.lost().iter().map(|mark| mark.at).min() else { return };
-    let earlier = &run.timeline.player().events()[..count_earlier_events(&run.timeline)];
+pub(super) fn hide_earlier_losses(timeline: &mut Timeline) {
+    let Some(oldest) = timeline.lost().iter().map(|mark| mark.at).min() else { return };
+    let earlier = &timeline.player().events()[..count_earlier_events(timeline)];
     let mut lost = Vec::new();
     for detail in earlier.iter().rev().take_while(|event| event.at >= oldest).flat_map(|event| &event.news) {
         if let EventDetail::Lost(packet, _) = detail {
             lost.push(packet.id);
         }
     }
-    lost.into_iter().for_each(|message| run.timeline.hide_loss(message));
+    lost.into_iter().for_each(|message| timeline.hide_loss(message));
 }
 
 /// Shows the caption of what decided the step, even if an earlier event of the step was more important.

@@ -13,12 +13,12 @@ pub fn is_under_way(run: &Run) -> bool {
 }
 
 /// Advances the segment by `wall` microseconds of real time. Returns `false` if none is under way.
-pub fn advance(run: &mut Run, wall: f64) -> bool {
-    if !is_under_way(run) {
+pub fn advance(timeline: &mut Timeline, wall: f64) -> bool {
+    if !timeline.is_within_segment() {
         return false;
     }
-    let wall = (!run.timeline.playback().reduced_motion).then_some(wall);
-    run.timeline.play_on(wall);
+    let wall = (!timeline.playback().reduced_motion).then_some(wall);
+    timeline.play_on(wall);
     true
 }
 

@@ -556,7 +556,7 @@ fn start_again(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
     // The actions of a played solution must not come back as the learner's own.
     let is_own = at.actions > 0 && at.reached.is_none() && at.solution != SolutionState::Played;
     let has_attempt = is_own && lesson.is_staged() && lesson.task().is_some();
-    let attempt = has_attempt.then(|| UndoStep::of(run, lesson.is_staged()));
+    let attempt = has_attempt.then(|| UndoStep::of_step(run));
     let sequel = restart(&mut Rc::make_mut(lesson).at);
     carry_out(lesson, run, cx, sequel);
     if let Some(attempt) = attempt {

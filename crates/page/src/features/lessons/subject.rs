@@ -3,6 +3,7 @@
 //! A step's statements and conditions show that, unless its `view` block names the subject. A story's script names
 //! the subject in a comment, such as `# Subject: logs terms`, or `# Subject 3: ring` for the stops from the third caption on.
 
+use crate::features::branches::state::Branches;
 use crate::features::lessons::place::{AnswerState, Subject};
 use crate::features::lessons::state::LessonState;
 use crate::features::story::notes;
@@ -12,7 +13,6 @@ use crate::lesson::means::parse_lines;
 use crate::lesson::view::NamedSubject;
 use crate::model::activity::{Role, Story};
 use crate::model::page::{Page, RunPage};
-use crate::model::run::Run;
 use crate::raft::Index;
 use crate::raft::log::{Log, Payload};
 use crate::recording::saved::read_subject;
@@ -78,11 +78,11 @@ fn of_story(page: &RunPage, story: Story) -> Subject {
 }
 
 /// Stores with the open run the subjects that its script names.
-pub(crate) fn keep_comments(run: &mut Run, script: &str) {
+pub(crate) fn keep_comments(branches: &mut Branches, script: &str) {
     // A run that the page has saved brings its comments along.
-    if run.branches.unknown_comments.is_empty() {
+    if branches.unknown_comments.is_empty() {
         for line in script.lines().filter(|line| read_subject(line).is_some()) {
-            run.branches.unknown_comments.extend([line.trim(), "\n"]);
+            branches.unknown_comments.extend([line.trim(), "\n"]);
         }
     }
 }

@@ -53,7 +53,7 @@ pub(super) fn sync_lesson(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut 
 
 fn sync_staged_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context, is_over: bool) {
     remember_step(lesson, cx);
-    evidence::hide_earlier_losses(run);
+    evidence::hide_earlier_losses(&mut run.timeline);
     if is_over && !lesson.at.shown {
         evidence::caption_stop(run, lesson);
         evidence::choose_picture(cx.screen, lesson);

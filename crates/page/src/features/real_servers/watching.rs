@@ -4,6 +4,7 @@ use std::mem::take;
 
 use crate::features::branches;
 use crate::features::branches::state::{BranchAction, UndoStep};
+use crate::features::guide::state::Guide;
 use crate::features::real_servers::highlight;
 use crate::features::real_servers::state::{Connection, Live};
 use crate::features::real_servers::tracking::{is_of_this_cluster, shows_real_run};
@@ -50,11 +51,11 @@ pub(crate) fn open_real_branch(run: &mut Run, role: &mut Role, cx: &mut Context)
 }
 
 /// Lets the playhead keep up with the servers from where it is.
-fn track(run: &mut Run) {
-    run.timeline.playback_mut().choose_speed(REAL_TIME);
-    run.timeline.playback_mut().play();
-    run.guide.end_idle_time();
-    run.timeline.track_real_time(true);
+fn track(guide: &mut Guide, timeline: &mut Timeline) {
+    timeline.playback_mut().choose_speed(REAL_TIME);
+    timeline.playback_mut().play();
+    guide.end_idle_time();
+    timeline.track_real_time(true);
 }
 
 impl Live {
@@ -72,7 +73,7 @@ impl Live {
             run.timeline.move_to(Moment::end_of(run.timeline.latest()));
         }
         (run.script, run.explanation, run.selection) = (None, None, None);
-        track(run);
+        track(&mut run.guide, &mut run.timeline);
     }
 
     /// Lets `wall` microseconds pass while the page tracks the real time, or connects. Returns the player of a new recording
@@ -169,7 +170,7 @@ pub(crate) fn play_past(timeline: &mut Timeline, live: Option<&mut Live>, wall: 
 /// Returns whether the earlier recording of the real servers was set aside for Undo.
 pub(crate) fn replace_by_loaded(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) -> bool {
     let page = cx.page(run, role);
-    let before = UndoStep::of(run, role.is_staged());
+    let before = UndoStep::of(run, role);
     let was_real = shows_real_run(&page);
     let is_same_run = was_real && before.run.setup == player.recording().setup;
     let is_worth_keeping = !before.branches.is_empty() || autosave::needs_saving(&page);
@@ -184,7 +185,7 @@ pub(crate) fn replace_by_loaded(run: &mut Run, role: &mut Role, cx: &mut Context
     }
     let has_set_aside = !is_same_run && was_real && is_worth_keeping;
     if is_same_run {
-        run.branches = branches;
+        run.branches.succeed(branches);
         run.commands.restore_output(before.console);
     } else {
         // Each step can hold a whole recording, so only one is kept.
@@ -199,7 +200,7 @@ pub(crate) fn replace_by_loaded(run: &mut Run, role: &mut Role, cx: &mut Context
         cx.screen.notice =
             Some(Notice::new(text.into(), phrase!("live.open").text(), Action::Branch(BranchAction::Undo)));
     }
-    track(run);
+    track(&mut run.guide, &mut run.timeline);
     run.timeline.playback_mut().end_fast_forward();
     run.timeline.settle_caption();
     has_set_aside

@@ -110,6 +110,12 @@ pub(crate) fn announce_set_aside(name: &str) -> Notice {
     Notice::new(text, phrase!("storage.open_again").text(), Action::Open(OpenAction::Saved(name.into())))
 }
 
+/// Says that a file has opened as the equal run that was saved before.
+pub(crate) fn announce_reuse(screen: &mut Screen, name: &str) {
+    screen.notice.take_if(|notice| *notice == announce_set_aside(name));
+    screen.status = phrase!("message.open", run = show_name(name)).to_string();
+}
+
 impl Page<'_> {
     /// Returns whether closing the page would lose a run, a change to the lecture or a result code.
     pub fn has_unsaved_work(&self) -> bool {

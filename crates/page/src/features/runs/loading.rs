@@ -1,6 +1,5 @@
 //! Replaces the run with a recording from storage, a file or a link.
 
-use crate::base::clock;
 use crate::features::commands::console::line::LineContent;
 use crate::features::demo::state::Demo;
 use crate::features::demo::update_marks;
@@ -32,11 +31,10 @@ pub(crate) fn open_saved_run(
     saved.speed.into_iter().for_each(|stop| run.timeline.playback_mut().choose_speed(stop));
     run.timeline.restore(*now, *end);
     run.commands.restore_queue(saved_run::restore_queue(&saved.open));
-    run.branches = saved_run::restore_branches(saved);
+    run.branches.succeed(saved_run::restore_branches(saved));
     let console = phrase!("open.continues", n = run.timeline.player().recording().acts.len()).to_string();
     run.print(LineContent::Remark(console));
-    run.is_unverified = true;
-    report_alteration(run, &mut cx.screen.notice);
+    run.warnings.verify(&run.timeline, &mut run.commands, &mut cx.screen.notice);
     if let Some(text) = unsent::describe(saved) {
         run.print(LineContent::Remark(text.clone()));
         cx.screen.notice.get_or_insert(Notice { text, offer: None });
@@ -46,22 +44,6 @@ pub(crate) fn open_saved_run(
     // The run may be saved before the next message, and only the marks that were found are saved.
     update_marks(&mut run.demo, run.timeline.player());
     Ok(())
-}
-
-/// Says which statement of an opened run the cluster has refused, if any, once the run has arrived at its playhead.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn report_alteration(run: &mut Run, notice: &mut Option<Notice>) {
-    run.is_unverified = run.timeline.seek_goal().is_some();
-    if let Some((at, statement, why)) = &run.timeline.player().timeline().refused
-        && !run.timeline.player().is_foreign()
-        && !run.is_unverified
-    {
-        let when = clock::seconds(*at);
-        let text = phrase!("open.altered", line = statement.to_string(), time = when, why = why.phrase())
-            .to_string();
-        *notice = Some(Notice { text: text.clone(), offer: None });
-        run.print(LineContent::Refused(text));
-    }
 }
 
 /// Replaces the run with a new one.

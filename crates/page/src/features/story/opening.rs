@@ -1,6 +1,7 @@
 //! Prepares the runs of scenarios and situations, and leaves a story.
 
 use crate::examples::scenarios::Scenario;
+use crate::features::guide::state::Guide;
 use crate::model::action::Action;
 use crate::model::activity::{Move, Role, Story};
 use crate::model::context::{Context, Request};
@@ -8,6 +9,7 @@ use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::store::text;
+use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -27,16 +29,16 @@ pub(crate) fn announce_unknown(id: &str) -> Notice {
 }
 
 /// Lets a scenario that has just opened play, once there has been time to read its summary. Any other story waits.
-pub(crate) fn begin(run: &mut Run, cx: &Context, story: Story) {
+pub(crate) fn begin(guide: &mut Guide, timeline: &mut Timeline, cx: &Context, story: Story) {
     let Story::Scenario(scenario @ Scenario { id, .. }) = story else {
-        return run.timeline.playback_mut().pause(Pause::Chosen);
+        return timeline.playback_mut().pause(Pause::Chosen);
     };
 
-    run.timeline.playback_mut().choose_slowdown(scenario.slowdown);
+    timeline.playback_mut().choose_slowdown(scenario.slowdown);
     if !cx.surface.keeps_layout() {
-        run.timeline.playback_mut().leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
+        timeline.playback_mut().leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
     }
-    run.guide.tried.scenarios.insert(id.to_string());
+    guide.tried.scenarios.insert(id.to_string());
 }
 
 /// Returns from a scenario or a situation to the place before. Of a demo, only the captions go.

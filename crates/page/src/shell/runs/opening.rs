@@ -27,7 +27,7 @@ use crate::script::{Script, parse_lines};
 use crate::shell::lecture;
 use crate::shell::model::Model;
 use crate::shell::runs::open_free_play;
-use crate::shell::saving::{may_leave, schedule_save};
+use crate::shell::saving::schedule_save;
 use crate::shell::{scenarios, sharing};
 use crate::words::language::phrase;
 
@@ -118,7 +118,7 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         Ok(FileKind::Run) | Err(_) => {}
     }
     let kept = model.visitor.saved_runs.has(name);
-    if !may_leave(model) {
+    if !model.place.may_leave() {
         // Use a notice, because no dialog is open when a file is dropped.
         model.place.screen.notice = Some(Notice::new(
             model.place.screen.status.clone(),
@@ -232,6 +232,6 @@ fn open(
         Content::Run(recording) => loading::open_saved_run(run, role, cx, &recording)?,
         Content::Script(script) => script::open_case(run, role, cx, *script)?,
     }
-    subject::keep_comments(run, text);
+    subject::keep_comments(&mut run.branches, text);
     Ok(())
 }

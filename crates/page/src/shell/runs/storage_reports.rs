@@ -8,16 +8,17 @@ use crate::features::lessons::attempt;
 use crate::features::lessons::course::{progress_file, students};
 use crate::features::runs::autosave;
 use crate::features::runs::pending::StorageReport;
+use crate::features::runs::saving;
 use crate::features::runs::state::show_name;
 use crate::features::runs::storage::{backup, is_seen};
 use crate::model::action::{Action, OpenAction};
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::page::{Page, RunPage};
+use crate::shell;
 use crate::shell::model::Model;
 use crate::shell::runs::{deleting, set_save_error};
 use crate::shell::update::finish;
-use crate::shell::{self, saving};
 use crate::words::language::{Slot, phrase};
 
 /// Handles a report, and returns the action that continues it, if there is one.
@@ -40,13 +41,17 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
             }
             model.visitor.saved_runs.all = runs;
             model.place.lecture.replace_items(&mut model.visitor.lecture, lecture);
-            saving::claim_if_listed(model);
+            saving::claim_if_listed(&mut model.visit, &model.visitor.lecture, model.place.activity.run());
             if playing::needs_sync(&model.page()) {
                 shell::lecture::sync(model);
             }
             let has_lesson = model.page().lesson().is_some_and(|open| open.lesson().is_some());
             progress_file::adopt(&mut model.visitor.course, has_lesson, &students.progress);
-            saving::give_up_taken_name(model);
+            if let Some(name) = saving::find_other_name(&model.page())
+                && let Some(run) = model.place.activity.run_mut()
+            {
+                run.rename(name);
+            }
             let error = model.page().with_run().and_then(|page| describe_error(&page, is_available));
             model.place.activity.run_mut().into_iter().for_each(|run| set_save_error(run, error.clone()));
         }
@@ -55,9 +60,8 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
         }
         StorageReport::Moved(name) => {
             let run = model.place.activity.run_mut()?;
-            let old = std::mem::replace(&mut run.name, name);
+            let old = run.rename(name);
             let name = &run.name;
-            run.branches.renamed(&old, name);
             if model.visit.is_claimed(&old) {
                 model.visit.claim_run(name);
             }
@@ -89,7 +93,13 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
                 .and_then(|page| announce_outdated(&page, name))
                 .or(model.place.screen.notice.take())
         }
-        StorageReport::Reused(name) => continue_as_saved_run(model, name),
+        StorageReport::Reused(name) => {
+            let run = model.place.activity.run_mut()?;
+            // Undoing the file's lines would take them out of a run that was there before.
+            run.branches.clear_undo_stack();
+            autosave::announce_reuse(&mut model.place.screen, &name);
+            run.name = name;
+        }
         StorageReport::Restored { name, reopening } => {
             return deleting::show_restored(model, name, reopening);
         }
@@ -119,15 +129,6 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
         }
     }
     None
-}
-
-fn continue_as_saved_run(model: &mut Model, name: String) {
-    let Some(run) = model.place.activity.run_mut() else { return };
-    // Undoing the file's lines would take them out of a run that was there before.
-    run.branches.clear_undo_stack();
-    model.place.screen.notice.take_if(|notice| *notice == autosave::announce_set_aside(&name));
-    model.place.screen.status = phrase!("message.open", run = show_name(&name)).to_string();
-    run.name = name;
 }
 
 /// Says why the open run isn't saved; `None` if it is, or needn't be.

@@ -326,7 +326,7 @@ pub(super) fn finish(model: &mut Model) {
     }
     model.with_run(|run, role, cx| {
         if let Some((shows, end)) = step.effect.filter(|_| run.timeline.seek_goal().is_none()) {
-            lessons::consequence::resume(run, shows.into(), end);
+            lessons::consequence::resume(&mut run.timeline, shows.into(), end);
         }
         // The step chooses its picture first, so that the visitor's choice wins.
         lessons::sync::sync_step(run, role, cx);

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::features::figure_2;
 use crate::features::lessons::{attempt, steps};
 use crate::features::runs::autosave;
+use crate::features::runs::saving::{find_other_name, save_closed_run};
 use crate::features::runs::state::{ClosedRun, RunsAction};
 use crate::features::story::notes;
 use crate::model::action::Action;
@@ -38,7 +39,7 @@ impl Model {
                 | Activity::Puzzle(_)
                 | Activity::Practice(_)
         ) && (self.place.activity.is_own() || !autosave::needs_saving(&self.page()));
-        if !is_glance && !saving::may_leave(self) {
+        if !is_glance && !self.place.may_leave() {
             // The storage is full or forbidden, so the visitor has to choose.
             let discard = Action::Runs(RunsAction::Discard);
             let screen = &mut self.place.screen;
@@ -162,7 +163,11 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
         }
     }
     model.surface.is_presenting = is_presenting;
-    saving::give_up_taken_name(model);
+    if let Some(name) = find_other_name(&model.page())
+        && let Some(run) = model.place.activity.run_mut()
+    {
+        run.rename(name);
+    }
     saving::schedule_save(model);
     true
 }
@@ -192,11 +197,19 @@ fn exchange(model: &mut Model, snapshot: Snapshot, info: PlaceInfo, mut next: Pl
 
 fn take_snapshot(model: &mut Model) -> Snapshot {
     model.with_run(attempt::keep_open);
-    end_moment(model);
+    let keeps_dialog =
+        model.place.screen.library_tab().is_some() || model.page().comparison_shown().is_some();
+    model.place.end_moment(keeps_dialog);
     let mut bookmark = bookmark::write(&model.page());
     if let Some(text) = named_run::take_text(&mut bookmark) {
         let seen = model.activity().run().and_then(|run| run.seen);
-        saving::save_closed_run(model, ClosedRun { name: bookmark.run_name.clone(), text, seen });
+        let closed = ClosedRun { name: bookmark.run_name.clone(), text, seen };
+        save_closed_run(
+            &mut model.services.pending,
+            &mut model.visitor.saved_runs,
+            &mut model.effects,
+            closed,
+        );
     }
     // A save that is still to come would save the next run.
     model.effects.retain(|effect| *effect != Effect::SaveRun);
@@ -206,23 +219,6 @@ fn take_snapshot(model: &mut Model) -> Snapshot {
     // A copy has none of the player's reserved memory.
     let place = is_kept.then(|| Rc::new((model.visit.here.clone(), model.place.clone())));
     Snapshot { bookmark: Rc::new(bookmark), place }
-}
-
-/// Ends what lasts only for a moment, and so shouldn't come back with the place.
-fn end_moment(model: &mut Model) {
-    let keeps_dialog =
-        model.place.screen.library_tab().is_some() || model.page().comparison_shown().is_some();
-    if let Some(run) = model.place.activity.run_mut() {
-        run.hovered = None;
-        run.timeline.set_batching(false);
-        run.timeline.playback_mut().held = false;
-    }
-    let screen = &mut model.place.screen;
-    screen.notice = None;
-    screen.is_blank = false;
-    screen.parting = false;
-    screen.palette = Rc::default();
-    screen.dialog.take_if(|_| !keeps_dialog);
 }
 
 /// Forgets the oldest place beyond the limit, but neither the latest own run nor the place to which Leave returns.

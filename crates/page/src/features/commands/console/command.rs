@@ -325,7 +325,7 @@ fn perform(
     prepared: &mut Preparation,
 ) -> Result<Done, String> {
     admit(run, role, cx, line)?;
-    lessons::consequence::finish_delivery(run);
+    lessons::consequence::finish_delivery(&mut run.timeline);
     if run.timeline.is_seeking_far() && !matches!(line, Line::Run(_) | Line::Help(_)) {
         run.timeline.complete_seek();
     }

@@ -225,7 +225,7 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance:
     }
     while mistake.is_none() && !texts.is_empty() {
         let mut next = Rc::unwrap_or_clone(texts.remove(0));
-        run.step_scope = next.step_scope;
+        run.branches.step_scope = next.step_scope;
         if let Err((index, failure)) = run_lines(run, role, cx, &next.lines, next.progress.clone(), entrance)
         {
             next.lines.drain(..index);
@@ -264,13 +264,13 @@ fn run_lines(
     let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
     for (index, line) in lines.iter().enumerate() {
         if let Some(at) = run.timeline.seek_goal().filter(|_| run.timeline.is_seeking_far()) {
-            let step_scope = if index == 0 { StepScope::Empty } else { run.step_scope };
+            let step_scope = if index == 0 { StepScope::Empty } else { run.branches.step_scope };
             let rest = PostponedLines { lines: lines[index..].into(), at, progress, step_scope };
             run.commands.postponed.push(Rc::new(rest));
             return Ok(());
         }
         if has_undo {
-            undo::end_step(run);
+            undo::end_step(&mut run.branches);
         }
         let first_id = run.commands.queue.next_id();
         let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));

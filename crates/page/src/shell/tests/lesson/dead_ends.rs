@@ -56,7 +56,7 @@ fn no_solution_passes_through_a_dead_end() {
         for line in model.open_lesson().task().unwrap().solution.clone().lines() {
             assert_eq!(model.open_lesson().at().outlook.dead_end, None, "{}, before {line}", listed.id);
             enter_line(&mut model, line);
-            lessons::consequence::finish_delivery(model.run_mut());
+            lessons::consequence::finish_delivery(&mut model.run_mut().timeline);
         }
     }
 }

@@ -44,7 +44,7 @@ pub fn run(
         find_action(&word, rest).and_then(|action| cx.page(run, role).policy().resolve(&action).err());
     match (word.as_str(), rest) {
         _ if let Some(refusal) = refusal => reply = CommandReply::Mistake(None, refusal.into_reason()),
-        _ if status::is_question(text) => reply = status::answer(run, role, cx),
+        _ if status::is_question(text) => reply = status::answer(&run.timeline, role, cx),
         ("clear", "") => {
             run.commands.clear_transcript(&run.timeline);
             return Some(Ok(()));

@@ -5,8 +5,8 @@ use crate::features::commands::console::line::CommandReply;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::layout::Section;
-use crate::model::run::Run;
 use crate::sim::cluster::Cluster;
+use crate::timeline::Timeline;
 use crate::words;
 use crate::words::language::phrase;
 
@@ -22,12 +22,12 @@ pub(super) fn is_question(text: &str) -> bool {
 
 /// Returns the answer, and opens the transcript, because the field has no room for a table.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn answer(run: &mut Run, role: &Role, cx: &mut Context) -> CommandReply {
+pub(super) fn answer(timeline: &Timeline, role: &Role, cx: &mut Context) -> CommandReply {
     if role.is_asking() {
         return CommandReply::Remark(phrase!("inside.all.hidden").to_string());
     }
     cx.screen.open_section(Section::Transcript);
-    let rows = list_rows(&run.timeline.player().checked().cluster);
+    let rows = list_rows(&timeline.player().checked().cluster);
     let text = read_aloud(&rows);
     CommandReply::Table(rows, text)
 }
