@@ -4,6 +4,6 @@
 pub(crate) mod auto_scroll;
 pub mod geometry;
 pub mod glyph;
-pub(crate) mod icons;
+pub mod icons;
 pub(crate) mod measure;
 pub mod motion;

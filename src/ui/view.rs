@@ -41,7 +41,6 @@ pub mod logs;
 pub(crate) mod main_menu;
 pub mod marks;
 #[doc(hidden)]
-pub mod message_log;
 pub mod new_run;
 pub mod notes;
 pub mod notice;

@@ -153,7 +153,8 @@ fn colours_are_defined_only_as_tokens() {
         }
     }
     let known: Vec<Rgb> = tokens().into_values().flatten().collect();
-    for path in files("src/ui", "rs").into_iter().chain(files("crates/page/src", "rs")) {
+    for path in ["src/ui", "crates/page/src", "crates/viewer/src"].into_iter().flat_map(|it| files(it, "rs"))
+    {
         let text = fs::read_to_string(&path).expect("a source file");
         for colour in colours(&text) {
             // An exported picture cannot use the stylesheet, so it has copies of the tokens' colours.

@@ -343,4 +343,17 @@ mod tests {
         let packages = list_packages(&page);
         assert!(packages.contains("\nyew ") && !packages.contains("\naxum "));
     }
+
+    /// Trunk compiles the viewer by itself. If that chose other features, it would compile the page's crates a second time.
+    #[test]
+    fn only_the_viewer_needs_the_judge_and_it_shares_the_rest_with_the_page() {
+        let list = |packages: &[&str]| {
+            let page = ["--target=wasm32-unknown-unknown", "--no-default-features", "--features=app"];
+            list_packages(&[&page, packages, &["--edges=normal"]].concat())
+        };
+        assert!(!list(&["--package=raftarium"]).contains("raftarium-judge"));
+        let all = list(&[]);
+        let is_shared = |line: &&str| all.lines().any(|other| other == *line);
+        assert_eq!(list(&["--package=raftarium-viewer"]).lines().find(|line| !is_shared(line)), None);
+    }
 }

@@ -83,7 +83,7 @@ pub async fn read(file: &File) -> Result<String, String> {
 ///
 /// `FileReader.readAsText` would look at the mark by itself, but it never reports invalid bytes. A `TextDecoder` does if
 /// it is `fatal`, and then returns no text, so a damaged file is decoded again to show where the damage is.
-pub(crate) fn decode(bytes: &[u8]) -> (String, bool) {
+pub fn decode(bytes: &[u8]) -> (String, bool) {
     let encoding = match bytes {
         [0xff, 0xfe, ..] => "utf-16le",
         [0xfe, 0xff, ..] => "utf-16be",

@@ -26,7 +26,7 @@ extern "C" {
 /// Lets the development build fetch each file of English phrases when it first needs one. A release has them compiled in.
 ///
 /// The fetch blocks, so that both builds start in the same order. Call this before any text is rendered.
-pub(crate) fn fetch_english_on_demand() {
+pub fn fetch_english_on_demand() {
     if NEEDS_ENGLISH {
         supply_english(|name| {
             String::from_utf8_lossy(&fetch_sync(&format!("languages/{name}"))).into_owned()

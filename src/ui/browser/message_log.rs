@@ -6,14 +6,14 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, HtmlDialogElement};
 use yew::Callback;
 
-use crate::foreign::{self, SERVED_LOG_PATH, SERVED_LOG_PREFIX};
+use crate::log_file::{self, SERVED_LOG_PATH, SERVED_LOG_PREFIX};
 use crate::ui::browser::{current_fragment, document, fetching};
 use crate::ui::state::model::action::{OpenAction, PageAction, TimeAction};
 use crate::ui::state::model::msg::Msg;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The module that `src/bin/message_log.rs` becomes.
+    /// The module that `crates/viewer` becomes.
     type Judge;
     fn import(url: &str) -> Promise;
     /// Loads the module's WebAssembly, unless it has loaded.
@@ -60,8 +60,8 @@ pub(crate) fn close() {
 
 /// Whether a file is meant as a message log.
 pub(crate) async fn is_log(name: &str, file: &Blob) -> bool {
-    let Ok(head) = file.slice_with_i32_and_i32(0, foreign::SNIFFED_BYTES as i32) else { return false };
-    foreign::is_log(name, &read(&head).await.map(|head| head.to_vec()).unwrap_or_default(), fetching::decode)
+    let Ok(head) = file.slice_with_i32_and_i32(0, log_file::SNIFFED_BYTES as i32) else { return false };
+    log_file::is_log(name, &read(&head).await.map(|head| head.to_vec()).unwrap_or_default(), fetching::decode)
 }
 
 /// Judges a log and shows it, or says why not.
@@ -78,8 +78,8 @@ pub(crate) async fn open(name: String, file: &Blob, send: &Callback<Msg>) {
 }
 
 async fn show(name: &str, file: &Blob) -> Result<(), String> {
-    if file.size() > foreign::MAX_PAGE_BYTES as f64 {
-        return Err(foreign::Refusal::larger_than(foreign::MAX_PAGE_BYTES).into_clause());
+    if file.size() > log_file::MAX_PAGE_BYTES as f64 {
+        return Err(log_file::Refusal::larger_than(log_file::MAX_PAGE_BYTES).into_clause());
     }
     let bytes = read(file).await.ok_or("it can't be read by the browser")?;
     let judge =

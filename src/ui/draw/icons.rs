@@ -52,7 +52,7 @@ pub fn cut() -> Html {
 
 /// A larger icon of thin lines, as an SVG path in a square of 24.
 #[derive(Clone, Copy)]
-pub(crate) struct OutlineIcon(&'static str);
+pub struct OutlineIcon(&'static str);
 
 impl OutlineIcon {
     pub const PENCIL: OutlineIcon = OutlineIcon("M4 20l1-4.5L16.5 4l3.5 3.5L8.5 19zM14 6.5l3.5 3.5");

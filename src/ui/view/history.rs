@@ -78,7 +78,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
 }
 
 /// Returns a callback that calls `read` on each event, and emits the result to `to` unless it is `None`.
-pub(crate) fn forward<E: 'static, M: 'static>(
+pub fn forward<E: 'static, M: 'static>(
     to: &Callback<M>,
     read: impl Fn(E) -> Option<M> + 'static,
 ) -> Callback<E> {
@@ -87,7 +87,7 @@ pub(crate) fn forward<E: 'static, M: 'static>(
 }
 
 /// Wraps the SVG markup `marks` in an `svg` element with this class.
-pub(crate) fn raw_svg(class: &str, marks: &str) -> Html {
+pub fn raw_svg(class: &str, marks: &str) -> Html {
     Html::from_html_unchecked(format!(r#"<svg class="{class}" aria-hidden="true">{marks}</svg>"#).into())
 }
 

@@ -17,7 +17,7 @@ const LOST_SHARE: f64 = 0.6;
 
 /// Draws an answer along a lane from the voter's edge to the candidate's edge. A refusal has a cross at the voter's
 /// end.
-pub(crate) fn ballot(lane: Lane, is_yes: bool, delivery: Delivery, k: f64) -> Html {
+pub fn ballot(lane: Lane, is_yes: bool, delivery: Delivery, k: f64) -> Html {
     let is_lost = delivery == Delivery::Lost;
     let cross = cross_box(lane, is_yes, delivery, k);
     let lane = if is_lost { lane.part(0.0, LOST_SHARE) } else { lane };

@@ -8,7 +8,7 @@ use crate::ui::draw::glyph::{CROSS, px, svg_translate_and_scale};
 
 /// The count among one set of voters.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct CountMark {
+pub struct CountMark {
     /// The names of the voters that have been counted.
     pub got: Vec<String>,
     pub needed: usize,
@@ -25,7 +25,7 @@ pub(crate) struct CountMark {
 
 /// How much of a count is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Detail {
+pub enum Detail {
     /// Each filled cell has its voter's name.
     Names,
     Dots,

@@ -32,11 +32,11 @@ const DOT_SIZE: f64 = 13.0;
 const FLAG_WIDTH: f64 = 10.0;
 
 /// An entry whose words depend on the entries before it, and those words.
-pub(crate) type EntryLabel = (Entry, String);
+pub type EntryLabel = (Entry, String);
 
 /// What a message looks like.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Form {
+pub struct Form {
     pub shape: Shape,
     /// The text on the message; empty if the message has no text, or if there is no room for the text.
     pub words: String,
@@ -45,7 +45,7 @@ pub(crate) struct Form {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Shape {
+pub enum Shape {
     Heartbeat,
     HeartbeatReply,
     /// A pale box that looks like an entry in the log. `term` is the term of the last entry in the message. Several

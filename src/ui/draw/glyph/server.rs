@@ -124,7 +124,7 @@ pub fn disc(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
 }
 
 /// Returns the class that chooses the fill of a disc, and the colour of its text.
-pub(crate) fn role_class(role: RoleMark) -> &'static str {
+pub fn role_class(role: RoleMark) -> &'static str {
     match role {
         RoleMark::Follower => "follower",
         RoleMark::Learner => "learner",
@@ -140,7 +140,7 @@ fn rim_width(scale: Scale) -> f64 {
 }
 
 /// Draws a disc without text or badges, inside an element that has the [`role_class`].
-pub(crate) fn body(role: RoleMark, scale: Scale, selected: bool) -> Html {
+pub fn body(role: RoleMark, scale: Scale, selected: bool) -> Html {
     let (radius, line) = (scale.radius, 2.0 * scale.k.max(0.7));
     let (r, width) = match role {
         RoleMark::Leader => (radius - line / 2.0, line),

@@ -19,7 +19,7 @@ const PAGE_OVERLAP: i32 = 26;
 const MAX_STRAY_PRESS_DELAY: f64 = 500.0;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct Props<M: PartialEq, S: PartialEq> {
+pub struct Props<M: PartialEq, S: PartialEq> {
     pub stops: Stops<M>,
     /// The label of *Next* while a part of the text is unread.
     pub read_on: &'static str,
@@ -28,7 +28,7 @@ pub(crate) struct Props<M: PartialEq, S: PartialEq> {
 }
 
 #[component]
-pub(crate) fn Narration<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'static>(
+pub fn Narration<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'static>(
     props: &Props<M, S>,
 ) -> Html {
     let Props { stops, read_on, children, send } = props;

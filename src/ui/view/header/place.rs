@@ -12,7 +12,7 @@ use crate::words::language::phrase;
 pub(crate) const CURRENT_STOP_ID: &str = "current-stop";
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct Props<M: PartialEq, S: PartialEq> {
+pub struct Props<M: PartialEq, S: PartialEq> {
     pub stops: Stops<M>,
     /// The items of a lecture, of which the current one unfolds to `stops`; empty outside a lecture.
     #[prop_or_default]
@@ -35,9 +35,7 @@ pub(crate) struct Props<M: PartialEq, S: PartialEq> {
 }
 
 #[component]
-pub(crate) fn Place<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'static>(
-    props: &Props<M, S>,
-) -> Html {
+pub fn Place<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'static>(props: &Props<M, S>) -> Html {
     let Props { stops, items, topics, destination, detour, own_list, opening, send } = props;
     let is_open = use_popover(".place");
     use_effect_with(*is_open, |is_open| {

@@ -15,6 +15,8 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use raftarium::views::{Narration, OutlineIcon, Place, decode, icons};
+use raftarium_page::base::term::HUES;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlDialogElement, HtmlInputElement};
 use yew::AppHandle;
@@ -24,11 +26,6 @@ use crate::foreign::log::{Index, Log, ServerId, StepId, Term};
 use crate::foreign::palette::Palette;
 use crate::foreign::scene::Scene;
 use crate::foreign::{Corrections, MAX_PAGE_BYTES, Refusal, Run, seconds};
-use crate::ui::base::term::HUES;
-use crate::ui::browser::fetching::decode;
-use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::view::guide::narration::Narration;
-use crate::ui::view::header::place::Place;
 
 /// The time between steps while playing, in milliseconds.
 const STEP_MS: u32 = 350;
@@ -39,12 +36,12 @@ thread_local! {
     static OPEN_VIEWER: RefCell<Option<(AppHandle<Viewer>, Element)>> = const { RefCell::new(None) };
 }
 
-/// Judges a file and shows it. Only the binary `message_log` may call this, or every visit would load the judge.
+/// Judges a file and shows it.
 ///
 /// Returns `undefined` if the log is shown, and otherwise why not. For a damaged text, that is the number of a line, which
 /// the page explains in the visitor's language.
 pub fn open(name: String, file: Vec<u8>) -> JsValue {
-    crate::ui::browser::language::fetch_english_on_demand();
+    raftarium::views::fetch_english_on_demand();
     match Run::judge(file, MAX_PAGE_BYTES, decode, &Corrections::default()) {
         Err(Refusal::NotText { line }) => line.into(),
         Err(refusal) => refusal.into_clause().into(),

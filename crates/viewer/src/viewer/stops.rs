@@ -1,11 +1,12 @@
 //! The stops of a message log: its first and last line, the evidence for a fault, the fault, and each hint.
 
+use raftarium_page::features::guide::stops::state::{Control, Stop, Stops};
+
 use std::collections::BTreeMap;
 
 use super::ViewerMsg;
 use crate::foreign::Run;
 use crate::foreign::log::StepId;
-use crate::ui::state::features::guide::stops::state::{Control, Stop, Stops};
 
 /// Returns the stops at the step `now`. `opening` is the step at which the log opened.
 pub(super) fn of(run: &Run, now: StepId, opening: StepId) -> Stops<ViewerMsg> {

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use raftarium::views::{forward, raw_svg, use_size};
 use yew::prelude::*;
 
 use super::steps::{self, event_of, step_of};
@@ -12,8 +13,6 @@ use crate::foreign::Run;
 use crate::foreign::log::{ServerId, StepId};
 use crate::foreign::palette::Palette;
 use crate::raft::{Term, Time};
-use crate::ui::draw::measure::use_size;
-use crate::ui::view::history::{forward, raw_svg};
 
 /// The first line that is laid out is a multiple of this number, so that the layout doesn't shift each time the user
 /// steps to the next line.

@@ -1,10 +1,10 @@
 //! The verdict on a message log: the broken rule and the hints with their evidence, or where progress stopped.
 
+use raftarium_page::features::lessons::link::Link;
 use yew::prelude::*;
 
 use crate::foreign::log::StepId;
 use crate::foreign::{Fault, Hint, Run, Verdict};
-use crate::ui::state::features::lessons::link::Link;
 
 /// The number of lines that show how names were matched.
 const MAX_MATCHINGS: usize = 12;

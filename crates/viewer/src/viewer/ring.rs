@@ -2,6 +2,10 @@
 
 use std::f64::consts::TAU;
 
+use raftarium::views::{
+    CROWN, CountMark, Detail, Form, Lane, Point, RoleMark, Scale, Shape, Votes, ballot, body, lost_cross, px,
+    role_class, svg_translate, svg_translate_and_scale,
+};
 use yew::prelude::*;
 
 use super::{hue_of, place_of, short_name};
@@ -10,13 +14,6 @@ use crate::foreign::log::{Answer, Call, Event, Log, Rpc, StepId};
 use crate::foreign::palette::Palette;
 use crate::foreign::scene::{Role, Scene, ServerScene};
 use crate::story::tallies::Delivery;
-use crate::ui::draw::geometry::{Lane, Point, Scale};
-use crate::ui::draw::glyph::ballot::ballot;
-use crate::ui::draw::glyph::count::{CountMark, Detail};
-use crate::ui::draw::glyph::message::{Form, Shape, lost_cross};
-use crate::ui::draw::glyph::server::{RoleMark, body, role_class};
-use crate::ui::draw::glyph::votes::Votes;
-use crate::ui::draw::glyph::{CROWN, px, svg_translate, svg_translate_and_scale};
 
 const RADIUS: f64 = 31.0;
 const SCALE: Scale =
