@@ -60,7 +60,10 @@ pub(super) fn pass<'a>(
         (verdict, playhead.mismatch)
     });
     match (verdict, mismatch) {
-        (Ok(Verdict::Passed), _) | (Err(Interruption::Paused), None) => Ok(Rest::Nothing),
+        (Ok(Verdict::Passed), _) => Ok(Rest::Nothing),
+        (Err(Interruption::Paused), None) => {
+            Err(phrase!("console.many_events", n = MAX_STATEMENT_EVENTS).to_string())
+        }
         (Ok(Verdict::Held(_)), _) => Ok(Rest::Held),
         (Ok(Verdict::Due(line)), _) => Ok(Rest::Due(line)),
         (Ok(Verdict::NotHeld(found)), _) => Err(phrase!("console.fails", found = found).to_string()),
