@@ -1,11 +1,14 @@
 // Starts the app. A file of its own, because the page's policy allows no inline script.
 // The build writes the names of its output files into this script's element.
-import { countArrivedParts, download, earlyListeners, isKept, load, reportWait, start } from './start.js';
+import { countArrivedParts, download, earlyListeners, isKept, load, locate, reportWait, start } from './start.js';
 import './translation.js';
 
 const { js, wasm, rest, style } = document.querySelector('script[data-wasm]').dataset;
-const at = (path) => new URL(path, document.baseURI);
-const later = rest?.split(' ').map(at) ?? [];
+const later = rest?.split(' ') ?? [];
+const { oneFile } = globalThis;
+const here = new URL('./', document.baseURI);
+// As in src/ui/browser/storage.rs.
+const keyFor = (name) => `raftarium:${oneFile?.storage ?? here.pathname}:${name}`;
 const page = document.documentElement;
 const lacksCode = () => countArrivedParts() < later.length;
 
@@ -44,7 +47,7 @@ const untilPlaying = () =>
 // Fetches a translation, if one is wanted: by the address, or else by the menu, or else by the browser. Returns whether the
 // page is translated.
 async function loadLanguage() {
-  const key = `raftarium:${new URL('./', location.href).pathname}:language`;
+  const key = keyFor('language');
   const asked = new URLSearchParams(location.search).get('lang');
   let saved;
   try {
@@ -54,7 +57,7 @@ async function loadLanguage() {
   }
   const codes = [asked, saved, ...navigator.languages, 'en'].filter(Boolean);
   if (/^en($|[-_])/i.test(codes[0])) return false;
-  return load(at('language.js'), undefined, 1).then(
+  return load('language.js', undefined, 1).then(
     (it) => it.load(codes, asked, key),
     (error) => console.warn(error),
   );
@@ -70,7 +73,7 @@ async function loadStyles() {
     new Promise((onload, onerror) => {
       first[side](Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload, onerror }));
     });
-  await Promise.all([lacksStyles() && load(at(first.href), link('before')), load(at(style), link('after'))]);
+  await Promise.all([lacksStyles() && load(first.href, link('before')), load(style, link('after'))]);
   first.removeAttribute('id');
 }
 
@@ -91,11 +94,14 @@ document.getElementById('broken-again').addEventListener('click', () => location
 document.getElementById('broken-fresh').addEventListener('click', () => {
   // Only which run was open is forgotten; the run itself stays.
   try {
-    localStorage.setItem(`raftarium:${new URL('./', location.href).pathname}:open`, '');
+    localStorage.setItem(keyFor('open'), '');
   } catch {
     /* Without storage there is nothing to clear. */
   }
-  location.replace(location.pathname);
+  if (!oneFile) return location.replace(location.pathname);
+  // Without a state, the file would open on its own address again, which may be what broke it.
+  history.replaceState({}, '', location.href.split('#')[0]);
+  location.reload();
 });
 
 // The first screen's buttons need the last part of the WebAssembly. A click waits for it here, while the cluster keeps
@@ -173,6 +179,8 @@ addEventListener('waiting', ({ detail }) => {
 addEventListener('no-start', () => fail('no-start'));
 // The app and language.js fetch the lessons with this. Their names have no hash, so a cached copy may be of another version.
 globalThis.download = (url, attempts) => download(url, { attempts, cache: 'no-cache' });
+globalThis.locate = locate;
+globalThis.loadScript = (path) => load(path, undefined, 2);
 
 if (typeof WebAssembly === 'undefined') {
   fail('no-wasm');
@@ -180,7 +188,7 @@ if (typeof WebAssembly === 'undefined') {
   // The first came with Chrome 111 and Firefox 113, and the second with iOS 16.4.
   fail('too-old');
   globalThis.isTranslated = loadLanguage();
-} else if (at('').username || at('').password) {
+} else if (here.username || here.password) {
   // `fetch` refuses addresses with credentials. The browser has remembered them by now.
   location.replace(location.origin + location.pathname + location.search + location.hash);
 } else {
@@ -188,19 +196,20 @@ if (typeof WebAssembly === 'undefined') {
     document.getElementById('fonts').media = 'all';
   };
   const isCached = isKept();
-  // Cached fonts delay nothing.
-  if (isCached) loadFonts();
+  const isAtHand = isCached || oneFile;
+  // Fonts that are at hand delay nothing.
+  if (isAtHand) loadFonts();
   try {
     const isTranslated = await (globalThis.isTranslated = loadLanguage());
     // A query or fragment can open any view, so it needs all styles.
-    const needsAll = isCached || isTranslated || location.search || location.hash || lacksStyles();
+    const needsAll = isAtHand || isTranslated || location.search || location.hash || lacksStyles();
     isFirstVisit = !needsAll;
     if (needsAll) await loadStyles();
     else if (later.length > 0) page.dataset.begins = '';
     // The offline copy may be older than the link. The app then waits with its start.
     const addresses = isCached && (await import('./addresses.js').catch(console.warn));
     if (addresses) page.dataset.checksAddress = '';
-    const [more, all] = await start(at(js), at(wasm), later);
+    const [more, all] = await start(await load(js), wasm, later);
     if (addresses) await addresses.checkFirstAddress();
     if (all) deferClicks(all);
     canHold = true;
@@ -216,11 +225,11 @@ if (typeof WebAssembly === 'undefined') {
     const folders = () => {
       page.dataset.folders = '';
     };
-    load(at('folder.js'), undefined, 2).then(folders, (error) => console.warn(error));
+    load('folder.js', undefined, 2).then(folders, (error) => console.warn(error));
     await all?.();
     page.dataset.whole = '';
     dispatchEvent(new Event('whole'));
-    load(at('print.js'), undefined, 2).catch(console.warn);
+    load('print.js', undefined, 2).catch(console.warn);
   } catch (error) {
     console.error(error);
     fail('no-start');

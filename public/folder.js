@@ -1,5 +1,6 @@
 // Reads a folder of lessons that is dropped or chosen, and reads it again when a file changes, for a live preview. The app
 // checks and renders the texts.
+import { locate } from './start.js';
 
 const MAX_BYTES = 1 << 20;
 const MAX_FILES = 500;
@@ -13,7 +14,7 @@ const LISTS = ['glossary.md', 'misconceptions.md'];
 let lists = null;
 async function loadFallbacks() {
   const load = async (name) => {
-    const response = await fetch(`lessons/${name}`);
+    const response = await fetch(locate(`lessons/${name}`));
     return [name, response.ok ? await response.text() : ''];
   };
   lists ??= Object.fromEntries(await Promise.all(LISTS.map(load)));
@@ -175,7 +176,7 @@ addEventListener('click', (event) => {
 // `raftarium open FOLDER` serves the folder's texts, and opens the page with this query.
 if (location.search === '?folder') {
   const load = async () => {
-    const response = await fetch('folder.json');
+    const response = await fetch(locate('folder.json'));
     if (!response.ok) throw new Error('this address has no folder; `raftarium open FOLDER` shows one');
     return response.json();
   };

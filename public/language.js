@@ -42,7 +42,7 @@ function translateStaticTexts() {
 
 async function fetchText(path) {
   // A cached page must start without the network.
-  const response = await globalThis.download(new URL(`lessons/languages/${path}`, document.baseURI), isKept() ? 1 : 3);
+  const response = await globalThis.download(`lessons/languages/${path}`, isKept() ? 1 : 3);
   // The service worker has found that the file belongs to a newer version, and has fetched that version.
   if (response.status === 409) await new Promise(() => location.reload());
   if (!response.ok && response.status !== 404) throw new Error(`${response.url} answers ${response.status}`);

@@ -8,6 +8,16 @@ const answering = new Set();
 // The later parts of the WebAssembly that have arrived, compiled, by their numbers from 1.
 const modules = {};
 
+// What one-file.js has unpacked, or undefined on a site.
+const { oneFile } = globalThis;
+
+// Returns the address of one of the page's files: beside the page, or inside the one file. Everything is loaded from such an
+// address. An address that this has returned stays as it is.
+export function locate(path) {
+  if (!oneFile || path.startsWith('blob:')) return new URL(path, location.href).href;
+  return oneFile.addresses[path.replace(/^\.\//, '')] ?? 'about:invalid';
+}
+
 // Returns how many of the later parts have arrived.
 export const countArrivedParts = () => Object.keys(modules).length;
 
@@ -18,7 +28,7 @@ export const earlyListeners = new Set();
 // Returns whether the service worker serves this page. In a sandboxed frame, even asking throws.
 export function isKept() {
   try {
-    return Boolean(navigator.serviceWorker?.controller);
+    return !oneFile && Boolean(navigator.serviceWorker?.controller);
   } catch {
     return false;
   }
@@ -31,10 +41,10 @@ export function reportWait(until) {
 }
 
 // Returns another address of the same file. A browser would queue the request behind one that hangs, and never repeats an import.
-const anotherUrl = (url) => `${`${url}`.split('?')[0]}?again=${Date.now()}`;
+const anotherUrl = (url) => `${url.split('?')[0]}?again=${Date.now()}`;
 
 // Fetches once, and gives the response to `read`. Fails on a server error, or if nothing arrives for `patience`.
-async function attempt(url, patience, { read = (response) => response, cache }) {
+async function attempt(url, patience, { read, cache }) {
   const abort = new AbortController();
   let timer;
   const wait = () => {
@@ -42,7 +52,7 @@ async function attempt(url, patience, { read = (response) => response, cache }) 
     timer = setTimeout(() => abort.abort(), patience);
   };
   const watch = async (reader) => {
-    answering.add(`${url}`);
+    answering.add(url);
     do wait();
     while (reader && !(await reader.read()).done);
   };
@@ -57,11 +67,15 @@ async function attempt(url, patience, { read = (response) => response, cache }) 
   }
 }
 
-// Fetches a file, and returns its response or what `options.read` makes of it. It tries `options.attempts` times, by default
-// for ever. An error with `isFinal` is not tried again.
-export function download(url, options = {}) {
+// Fetches a file, and returns its response or what `read` makes of it. It tries `attempts` times, by default for ever.
+// An error with `isFinal` is not tried again.
+export function download(path, { read = (response) => response, attempts = Infinity, cache } = {}) {
+  const url = locate(path);
+  // The one file has no network to wait for.
+  if (oneFile) return fetch(url).then(read, () => read(new Response(null, { status: 404 })));
+  const options = { read, cache };
   const tryAgain = async (error) => {
-    for (let nth = 1; nth < (options.attempts ?? Infinity) && !error.isFinal; nth++) {
+    for (let nth = 1; nth < attempts && !error.isFinal; nth++) {
       await sleep(Math.min(250 * nth ** 2, 3000));
       try {
         return await attempt(anotherUrl(url), (nth + 1) * MAX_SILENT_MILLIS, options);
@@ -80,8 +94,10 @@ function requireFile(response) {
 }
 
 // Loads a script or a stylesheet with `use`, and again from a second download if that fails or takes long.
-export async function load(url, use = (url) => import(url), attempts = Infinity) {
+export async function load(path, use = (url) => import(url), attempts = Infinity) {
+  const url = locate(path);
   const first = use(url);
+  if (oneFile) return first;
   const hasLoaded = await Promise.race([first.then(() => true).catch(() => false), sleep(MAX_SILENT_MILLIS)]);
   if (hasLoaded) return first;
   const second = download(anotherUrl(url), { read: requireFile, attempts }).then(({ url }) => use(url));
@@ -114,10 +130,9 @@ function canJoinSynchronously() {
   }
 }
 
-// A release has three parts (xtask/split). Returns a loader for each later part. Calling into a part that has not loaded yet
-// fetches it synchronously.
-export async function start(js, wasm, later) {
-  const app = await load(js);
+// Starts the module `app`. A release has three parts (xtask/split). Returns a loader for each later part. Calling into a
+// part that has not loaded yet fetches it synchronously.
+export async function start(app, wasm, later) {
   const pending = {};
   const compile = (part) =>
     (pending[part] ??= download(later[part - 1], { read: compileResponse }).then((module) => (modules[part] = module)));
@@ -145,9 +160,9 @@ export async function start(js, wasm, later) {
   globalThis.rest = rest;
   // The development build fetches its English phrases with this.
   globalThis.fetchSync = fetchSync;
-  // Load all parts first in a worker, for a link or a translation (which need most of them), and with a service worker
-  // (which synchronous requests bypass).
-  const needsAll = typeof document === 'undefined' || location.hash || globalThis.language || isKept();
+  // Load all parts first in a worker, for a link or a translation (which need most of them), with a service worker
+  // (which synchronous requests bypass), and in the one file (where they cost nothing).
+  const needsAll = typeof document === 'undefined' || location.hash || globalThis.language || isKept() || oneFile;
   // An embedded page needs the second part.
   const first = needsAll ? parts : parts.slice(0, location.search ? 1 : 0);
   const [module] = await Promise.all([download(wasm, { read: compileResponse }), ...first.map(compile)]);
@@ -172,8 +187,9 @@ export async function start(js, wasm, later) {
 }
 
 // Fetches synchronously, because WebAssembly cannot await. This charset leaves each byte unchanged.
-function fetchSync(url) {
-  for (const address of [answering.has(`${url}`) ? url : anotherUrl(url), anotherUrl(url), anotherUrl(url)]) {
+function fetchSync(path) {
+  const url = locate(path);
+  for (const address of [answering.has(url) || oneFile ? url : anotherUrl(url), anotherUrl(url), anotherUrl(url)]) {
     const request = new XMLHttpRequest();
     request.open('GET', address, false);
     request.overrideMimeType('text/plain; charset=x-user-defined');

@@ -1,5 +1,5 @@
-# A tag such as v0.1.0 makes a release: the command line for each system with the page in it, the page as an archive,
-# and the npm package. Started by hand it makes all of these and publishes nothing.
+# A tag such as v0.1.0 makes a release: the command line for each system with the page in it, the page as an archive
+# and as one file, and the npm package. Started by hand it makes all of these and publishes nothing.
 # The steps are in xtask/src/release.rs, where the tests rehearse them.
 name: release
 

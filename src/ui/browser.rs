@@ -18,6 +18,7 @@ pub(crate) mod lessons;
 pub(crate) mod live;
 pub(crate) mod message_log;
 pub mod notes;
+pub(crate) mod one_file;
 pub mod picker;
 pub mod picture;
 pub(crate) mod presentation;
@@ -32,6 +33,7 @@ mod zoom;
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{
     Document, DragEvent, Element, Event, FocusOptions, HtmlElement, HtmlInputElement, HtmlTextAreaElement,
     KeyboardEvent, UiEvent, Window,
@@ -123,6 +125,7 @@ pub fn startup_input() -> StartupInput {
         services: Services {
             stopwatch: live::page_time_ms,
             memory_limit: Some(Bound { taken: wasm_memory_bytes, most: 62_000_000 }),
+            is_one_file: one_file::is_running(),
             ..Services::default()
         },
     }
@@ -208,11 +211,12 @@ pub(crate) fn send_out(outgoing: Outgoing) {
 pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
     use Effect::{Download, Export, ExportHistory, SaveAs, SavePicture};
     let reply = reply_to(&effect, &model.page(), send);
-    // A browser blocks such a download without a word.
+    // A browser blocks such a download without a word. A page on a disk has no origin either, but may download.
     if matches!(
         effect,
         Download { .. } | SavePicture(_, Format::Png | Format::Svg) | SaveAs | Export | ExportHistory
     ) && window().origin() == "null"
+        && !one_file::is_running()
     {
         reply.emit(Reply::Failed("If no file arrives, this frame's sandbox lacks allow-downloads.".into()));
     }
@@ -246,6 +250,7 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
             save_setting(INPUT_HISTORY_KEY, &model.page().visitor.input_history.lines.join("\n"))
         }
         Effect::Download { name, text } => files::download_text(&name, &text),
+        Effect::SaveOneFile(contents) => spawn_local(one_file::save(contents, reply)),
         Effect::SavePicture(view, format) => {
             model.page().with_run().iter().for_each(|page| files::save_picture(page, view, format, &reply))
         }

@@ -116,8 +116,14 @@ pub fn test_from_crate(browser: &Browser, page: &str) -> Outcome {
         open(browser, page, &release::pack_program("rehearsal", empty)?)
     })?;
     let (files, package) = (release::write_checksums()?, format!("raftarium-{}.tgz", version()?));
-    let expected =
-        [&*package, "raftarium-page.tar.gz", "raftarium-rehearsal.tar.gz", "raftarium.crate", "SHA256SUMS"];
+    let expected = [
+        &*package,
+        "raftarium-page.tar.gz",
+        "raftarium-rehearsal.tar.gz",
+        "raftarium.crate",
+        "raftarium.html",
+        "SHA256SUMS",
+    ];
     if files == expected { Ok(()) } else { Err(format!("a release would publish {files:?}")) }
 }
 
@@ -132,7 +138,8 @@ pub fn test_trunk(browser: &Browser, profile: Profile) -> Outcome {
         finish::add_splitting_flags(trunk.arg("--release"));
     }
     run(&mut trunk)?;
-    run(journeys::in_chromium(browser, TRUNK_FOLDER)?.arg("the_remaining_code_loads_when_idle"))
+    let names = ["the_remaining_code_loads_when_idle", "a_saved_file_is_the_whole_page"];
+    run(journeys::in_chromium(browser, TRUNK_FOLDER)?.args(names))
 }
 
 /// Runs a test in a folder outside the checkout, and deletes that afterwards.

@@ -52,8 +52,8 @@ const NOT_IN_FIREFOX: [&str; 33] = [
 ];
 
 /// The short journeys that always run in Firefox and WebKit too.
-pub(crate) const IN_EVERY_BROWSER: [&str; 3] =
-    ["free_play::", "saved_work::", "lessons::homework_is_handed_in"];
+pub(crate) const IN_EVERY_BROWSER: [&str; 4] =
+    ["free_play::", "saved_work::", "one_file::", "lessons::homework_is_handed_in"];
 
 /// The further journeys that `cargo xtask test --all` repeats in Firefox: those that depend most on the browser.
 pub(crate) const MORE_IN_FIREFOX: [&str; 6] =
@@ -82,7 +82,7 @@ pub fn in_firefox(names: &[&str]) -> Outcome<Command> {
 /// gets a virtual display.
 pub fn in_webkit(driver: &Path) -> Command {
     let mut journeys = on_page(RELEASE_FOLDER);
-    journeys.args(IN_EVERY_BROWSER).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
+    skip(journeys.args(IN_EVERY_BROWSER), &["bytes"]).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
     let mut display = command("xvfb-run");
     display.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
     wrap(display, &journeys)

@@ -1,5 +1,8 @@
 //! What `cargo xtask` and the page's builder in `xtask/page` must agree on.
 
+pub mod copied_files;
+pub mod markup;
+
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;

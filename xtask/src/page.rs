@@ -6,6 +6,8 @@ use std::path::{Component, Path, PathBuf};
 use std::process::Command;
 use std::time::SystemTime;
 
+use xtask::copied_files;
+
 use crate::Outcome;
 use crate::browser::Browser;
 use crate::command::{built_program, cargo, command, executable_name, root, run};
@@ -69,8 +71,15 @@ pub fn render_lessons() -> Outcome {
              with a security policy and an offline copy"
         );
     }
-    let page = env::var_os("TRUNK_STAGING_DIR").map_or_else(|| root().join("dist"), PathBuf::from);
+    let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let is_served = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug");
+    if let Some(page) = &staging {
+        // Trunk knows nothing of this list, and this is its only hook.
+        let list = page.join(copied_files::LIST_FILE);
+        let written = fs::write(&list, copied_files::list(root(), !is_served)?);
+        written.map_err(|error| format!("{}: {error}", list.display()))?;
+    }
+    let page = staging.unwrap_or_else(|| root().join("dist"));
     render_lessons_into(&page, if is_served { Renewal::IfMoreThanLabelsChanged } else { Renewal::Always })
 }
 

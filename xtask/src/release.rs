@@ -15,6 +15,11 @@ use crate::{Outcome, installed, npm, page, tools, upgrade};
 pub(crate) const FOLDER: &str = "target/release-files";
 const CRATE_FILE: &str = "raftarium.crate";
 const PAGE_FOLDER: &str = "raftarium-page";
+const ONE_FILE: &str = "raftarium.html";
+/// Runs the page's own packer in its folder, and writes the file that the argument names. The source has the same name in
+/// every release, so that a later download finds the work that was done in an earlier one.
+const PACK_ONE_FILE: &str = "import { readFile, writeFile } from 'node:fs/promises'; import { pack } from './pack.js'; \
+    await writeFile(process.argv[1], await pack({}, undefined, { name: 'release', read: (path) => readFile(path) }));";
 const CHECKSUMS_FILE: &str = "SHA256SUMS";
 const SCRIPT: &str = "cluster 3\nrun until leader\nSET x 1\nrun until reply OK\nexpect safe\n";
 /// How often the page is asked for, ten times a second, until the program must have begun to serve it.
@@ -39,7 +44,7 @@ fn check_tag(tag: &str, version: &str) -> Outcome {
     }
 }
 
-/// Fills [`FOLDER`] with the packed crate, the npm package, and the page of `dist/`.
+/// Fills [`FOLDER`] with the packed crate, the npm package, and the page of `dist/` as an archive and as one file.
 pub(crate) fn gather(packed_crate: &Path, npm_package: &Path) -> Outcome {
     let page = root().join("dist");
     for input in [&page.join("index.html"), packed_crate, npm_package] {
@@ -49,6 +54,11 @@ pub(crate) fn gather(packed_crate: &Path, npm_package: &Path) -> Outcome {
     let _ = fs::remove_dir_all(&folder);
     page::copy(&page, &folder.join(PAGE_FOLDER))?;
     archive(PAGE_FOLDER)?;
+    let mut node = command("node");
+    run(node
+        .args(["--input-type=module", "--eval", PACK_ONE_FILE])
+        .arg(folder.join(ONE_FILE))
+        .current_dir(&page))?;
     copy_file(packed_crate, &folder.join(CRATE_FILE))?;
     copy_file(npm_package, &folder.join(npm_package.file_name().unwrap_or_default()))
 }

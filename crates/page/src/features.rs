@@ -17,6 +17,7 @@ pub mod inspector;
 pub mod lecture;
 pub mod lessons;
 pub mod log_editor;
+pub mod one_file;
 pub mod pictures;
 pub mod puzzles;
 pub mod reads;

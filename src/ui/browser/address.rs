@@ -10,7 +10,7 @@ use web_sys::{Element, Event, HtmlElement, MouseEvent};
 use yew::Callback;
 
 use crate::ui::browser::{
-    current_fragment, is_within, language, matches_media, on_window, window, with_element,
+    current_fragment, is_within, language, matches_media, on_window, one_file, window, with_element,
 };
 use crate::ui::state::features::lessons::link::Link;
 use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
@@ -64,13 +64,17 @@ pub(crate) fn change_history(change: HistoryChange) {
     };
 }
 
-/// Returns the relative URL with this fragment. Without a fragment, that is the page's own address.
+/// Returns the URL with this fragment. Without a fragment, that is the page's own address.
 pub(super) fn to_url(fragment: String) -> String {
-    if fragment.is_empty() {
-        format!("./{}", window().location().search().unwrap_or_default())
-    } else {
-        fragment
+    if !fragment.is_empty() {
+        return fragment;
     }
+    let location = window().location();
+    if one_file::is_running() {
+        // The folder's address isn't the page's, and a page on a disk may not change its path.
+        return location.href().unwrap_or_default().split('#').next().unwrap_or_default().into();
+    }
+    format!("./{}", location.search().unwrap_or_default())
 }
 
 /// Reports each entry that the browser goes to. Back and Forward cause `popstate`, and then `hashchange` too if the

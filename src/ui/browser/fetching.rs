@@ -9,6 +9,14 @@ use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::plain_text::accept_decoded;
 use crate::words::language::phrase;
 
+/// Returns the address of one of the site's files, which is another one inside the one file. Everything that the page loads
+/// needs it. `public/start.js` does the work, and is missing only in tests.
+pub(crate) fn locate(path: &str) -> String {
+    let locate = Reflect::get(&js_sys::global(), &"locate".into()).and_then(JsCast::dyn_into::<Function>);
+    let address = locate.and_then(|locate| locate.call1(&JsValue::NULL, &path.into()));
+    address.ok().and_then(|address| address.as_string()).unwrap_or_else(|| path.into())
+}
+
 /// Fetches a URL.
 ///
 /// # Errors
@@ -16,7 +24,7 @@ use crate::words::language::phrase;
 /// If the request fails or the response has an error status.
 pub async fn fetch(address: &str) -> Result<Response, String> {
     let window = web_sys::window().ok_or("there is no page")?;
-    read_status(window.fetch_with_str(address)).await
+    read_status(window.fetch_with_str(&locate(address))).await
 }
 
 /// Fetches a file of the site as text. `boot.js` repeats a request that fails or hangs, and says so.

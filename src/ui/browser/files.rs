@@ -33,7 +33,12 @@ pub fn download_text(name: &str, text: &str) {
 
 /// Downloads `bytes` as a file called `name`.
 pub(crate) fn download_bytes(name: &str, bytes: &[u8]) {
-    let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)));
+    download_array(name, &Uint8Array::from(bytes));
+}
+
+/// Works like [`download_bytes`], for bytes that JavaScript holds.
+pub(crate) fn download_array(name: &str, bytes: &Uint8Array) {
+    let blob = Blob::new_with_u8_array_sequence(&Array::of1(bytes));
     blob.ok()
         .and_then(|blob| url_of_blob(name, &blob))
         .into_iter()
@@ -62,6 +67,7 @@ fn media_type(name: &str) -> &'static str {
     match name.rsplit('.').next() {
         Some("csv") => "text/csv",
         Some("gif") => "image/gif",
+        Some("html") => "text/html",
         Some("json") => "application/json",
         Some("svg") => "image/svg+xml",
         Some("txt") => "text/plain",

@@ -1,5 +1,5 @@
 //! Local and session storage. Keys contain the page's path, so several releases on one origin do not
-//! overwrite each other's data.
+//! overwrite each other's data. In the one file they contain its id instead, because it may be moved.
 //!
 //! Release 0.1.0 used keys without a path. They are read as a fallback but never changed, because that
 //! release may still use them.
@@ -13,7 +13,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
-use crate::ui::browser::{can_use_storage, current_fragment, window};
+use crate::ui::browser::{can_use_storage, current_fragment, one_file, window};
 use crate::ui::state::features::runs::storage as work;
 
 /// Key prefix of release 0.1.0.
@@ -30,12 +30,17 @@ thread_local! {
 fn key_for(name: &str) -> String {
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
     let folder = path.rfind('/').map_or("/", |end| &path[..=end]);
-    format!("raftarium:{folder}:{name}")
+    format!("raftarium:{}:{name}", one_file::name_storage().as_deref().unwrap_or(folder))
+}
+
+/// Returns the key that release 0.1.0 has for `name`, or `None` in the one file, which shares nothing with a site.
+fn legacy_key_for(name: &str) -> Option<String> {
+    (!one_file::is_running()).then(|| format!("{LEGACY_PREFIX}{name}"))
 }
 
 fn read(storage: &Storage, name: &str) -> Option<String> {
     let item = |name: String| storage.get_item(&name).ok().flatten();
-    item(key_for(name)).or_else(|| item(format!("{LEGACY_PREFIX}{name}")))
+    item(key_for(name)).or_else(|| item(legacy_key_for(name)?))
 }
 
 /// Reads an item from local storage.
@@ -77,7 +82,7 @@ fn items_with_prefix(name_prefix: &str) -> BTreeMap<String, String> {
     let storage = LocalStorage::raw();
     let keys: Vec<String> =
         (0..LocalStorage::length()).filter_map(|index| storage.key(index).ok().flatten()).collect();
-    for prefix in [format!("{LEGACY_PREFIX}{name_prefix}"), key_for(name_prefix)] {
+    for prefix in legacy_key_for(name_prefix).into_iter().chain([key_for(name_prefix)]) {
         let named = keys.iter().filter_map(|key| Some((key, key.strip_prefix(&prefix)?)));
         found.extend(named.filter_map(|(key, name)| Some((name.to_string(), storage.get_item(key).ok()??))));
     }

@@ -6,6 +6,7 @@ use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
 use crate::lesson::json;
+use crate::ui::browser::one_file;
 use crate::ui::state::features::rules::worker::{
     DRAFTS_REQUEST_PREFIX, LOAD_FAILED_MESSAGE, SearchRequest, WorkerReport,
 };
@@ -61,8 +62,11 @@ impl Drop for WorkerHandle {
 }
 
 /// Creates a worker from the page's own JavaScript and WebAssembly. The build writes their file names into
-/// the boot script's attributes.
+/// the boot script's attributes. The one file has its own way.
 fn create_worker() -> Result<Worker, JsValue> {
+    if one_file::is_running() {
+        return one_file::start_worker();
+    }
     let page = web_sys::window().and_then(|window| window.document()).ok_or("no page")?;
     let boot = page.query_selector("script[data-wasm]")?.ok_or("no boot script")?;
     let base = page.base_uri()?.ok_or("no address")?;

@@ -72,6 +72,8 @@ pub(crate) fn view(
         phrase!("lecture.all.hint"),
         open_library(LibraryTab::Lectures),
     );
+    let one_file = PageAction::SaveOneFile.into();
+    let one_file = Entry::new("one-file", phrase!("one_file.save"), phrase!("one_file.hint"), one_file);
     // The menu itself takes the focus, or else Enter would press *Start over*.
     html! {
         <div class="main-menu" tabindex="-1" autofocus={dialog == Dialog::Menu}>
@@ -85,6 +87,7 @@ pub(crate) fn view(
                 <summary>{ phrase!("main_menu.more").text() }</summary>
                 <>{ for list_further_entries(can_edit_logs, add_server).into_iter().map(|entry| entry.view(None, send)) }</>
             </details>
+            <div class="one-file">{ one_file.view(None, send) }</div>
             <details open={dialog == Dialog::Preferences}>
                 <summary autofocus={dialog == Dialog::Preferences}>{ phrase!("top.appearance_shortcuts").text() }</summary>
                 { preferences::view(preferences, send) }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::lesson::data::Lesson;
 use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
+use crate::ui::browser::fetching::locate;
 use crate::ui::browser::storage;
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::lessons::state::LessonState;
@@ -138,7 +139,7 @@ pub(crate) fn use_stylesheet() -> (Html, bool) {
     let setter = is_styled.setter();
     let loaded = Callback::from(move |_: Event| setter.set(true));
     (
-        html! { <link class="puzzle-sheet" rel="stylesheet" href="./puzzles.css" onload={loaded.clone()} onerror={loaded} /> },
+        html! { <link class="puzzle-sheet" rel="stylesheet" href={locate("puzzles.css")} onload={loaded.clone()} onerror={loaded} /> },
         *is_styled,
     )
 }

@@ -7,7 +7,6 @@
 mod changes;
 mod children;
 mod make;
-mod markup;
 mod programs;
 mod rebuild;
 mod settings;

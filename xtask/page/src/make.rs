@@ -8,9 +8,11 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
 
+use xtask::copied_files;
+use xtask::markup::{Link, links};
+
 use crate::Outcome;
 use crate::children::Children;
-use crate::markup::{Link, links};
 use crate::programs::{Program, compile_programs};
 use crate::settings::{Profile, Settings};
 
@@ -50,6 +52,8 @@ pub fn write_page(settings: &Settings, programs: &[Program], to: &Path) -> Outco
         };
         page = page.replacen(link.element, &instead, 1);
     }
+    let copied = copied_files::list(&settings.root, settings.profile == Profile::Release)?;
+    made.write(copied_files::LIST_FILE, copied.as_bytes())?;
     if settings.auto_reload {
         made.add_development_scripts()?;
     }

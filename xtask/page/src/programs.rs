@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use wasm_bindgen_cli_support::Bindgen;
+use xtask::markup::{Link, links};
 use xtask::{compile_for_browser, target_folder, wasm_folder};
 
 use crate::Outcome;
 use crate::children::Children;
 use crate::make::{cargo, hash, read, read_text};
-use crate::markup::{Link, links};
 use crate::settings::{Profile, Settings};
 
 /// A compiled program, with the script that binds it to the browser.

@@ -242,6 +242,8 @@ pub enum PageAction {
     OpenLibrary(LibraryTab),
     /// Opens the form *Set homework*.
     SetHomework,
+    /// Saves the whole page as one HTML file.
+    SaveOneFile,
     /// Toggles the presenter view.
     Present,
     /// Blanks the presenter view, or shows it again.

@@ -1,6 +1,7 @@
 //! The four kinds of messages that change the model, and the side effects that it requests.
 
 use crate::features::lessons::effects::LessonEffect;
+use crate::features::one_file::Contents;
 use crate::features::pictures::state::{Format, View};
 use crate::features::real_servers::state::LiveReport;
 use crate::features::rules::worker::SearchRequest;
@@ -101,6 +102,8 @@ pub enum Effect {
     ExportHistory,
     /// Download a text file.
     Download { name: String, text: String },
+    /// Download the whole page as one HTML file.
+    SaveOneFile(Contents),
     /// Download a view as a picture.
     SavePicture(View, Format),
     /// A side effect of a lesson.

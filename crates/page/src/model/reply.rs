@@ -56,6 +56,8 @@ pub enum Reply {
     Student(Box<Student>),
     /// The status after *Save as*.
     FileSaved(String),
+    /// How far the saving of the page as one file has come, or how it has ended.
+    OneFile(String),
     /// The outcome of sharing or saving a lecture.
     LectureStatus(String),
     /// Whether a text was copied to the clipboard.

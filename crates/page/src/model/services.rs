@@ -25,6 +25,8 @@ pub struct Services {
     pub stopwatch: fn() -> f64,
     /// The memory that a run may use; `None` for no limit.
     pub memory_limit: Option<Bound>,
+    /// Whether the page runs from a saved file, which has no site around it.
+    pub is_one_file: bool,
 }
 
 impl Default for Services {
@@ -37,6 +39,7 @@ impl Default for Services {
             languages: Vec::new(),
             stopwatch: || 0.0,
             memory_limit: None,
+            is_one_file: false,
         }
     }
 }

@@ -293,6 +293,11 @@ fn update_page(model: &mut Model, action: PageAction) {
         PageAction::CloseDialog => model.place.screen.dialog = None,
         PageAction::OpenLibrary(library_tab) => settings::open_library(model, library_tab),
         PageAction::SetHomework => settings::open_homework_form(model),
+        PageAction::SaveOneFile => {
+            // The menu would cover the progress.
+            model.place.screen.dialog = None;
+            effects.push(Effect::SaveOneFile(Default::default()));
+        }
         PageAction::Present => settings::toggle_presenting(model),
         PageAction::Blank => model.place.screen.is_blank ^= true,
         PageAction::OpenNotes => model.effects.push(Effect::OpenNotes),

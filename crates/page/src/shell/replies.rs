@@ -1,6 +1,7 @@
 //! Applies a reply if its ticket is still valid. A reply never ends a job, but it can lead to an action that does.
 
 use crate::features::lessons::course::{loading, progress_file, students};
+use crate::features::one_file;
 use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
 use crate::features::screen;
@@ -77,6 +78,7 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::ProgressFile(text) => model.with_course(|course, cx| progress_file::import(course, cx, &text)),
         Reply::Student(student) => students::receive(&mut model.visitor.course, *student),
         Reply::FileSaved(status) => model.place.screen.status = status,
+        Reply::OneFile(status) => one_file::show_status(&mut model.place.screen, status),
         Reply::LectureStatus(status) => model.place.lecture.set_status(status),
         Reply::Copied(is_done)
             if let Some(open) =

@@ -31,6 +31,7 @@ mod marks;
 mod message_log;
 mod navigation;
 mod notes;
+mod one_file;
 mod opening;
 mod panic_recovery;
 mod phone_lessons;

@@ -6,7 +6,7 @@ use crate::features::pictures::state::Format;
 use crate::features::runs::state::RunsAction;
 use crate::features::search::state::Item;
 use crate::features::share::state::{LinkOption, ShareAction};
-use crate::model::action::{Action, DownloadAction};
+use crate::model::action::{Action, DownloadAction, PageAction};
 use crate::words::language::phrase;
 
 /// Returns the items that are not already in the table of actions.
@@ -50,7 +50,13 @@ pub fn all() -> Vec<Item> {
             Action::Share(ShareAction::Show),
         ),
     ];
-    exports.into_iter().chain(pictures).chain(stories).chain(share_link_items()).collect()
+    let one_file = Item::new(
+        phrase!("message.group_files").text(),
+        phrase!("one_file.save").text(),
+        phrase!("one_file.hint").text(),
+        Action::Page(PageAction::SaveOneFile),
+    );
+    exports.into_iter().chain(pictures).chain(stories).chain([one_file]).chain(share_link_items()).collect()
 }
 
 /// Returns the variants of the share link. The default link is in the table of actions.

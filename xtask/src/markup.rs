@@ -1,7 +1,5 @@
 //! The `<link data-trunk …>` elements of `index.html`, which name what belongs to the page.
 
-use crate::Outcome;
-
 /// A `<link data-trunk …>` element.
 pub struct Link<'a> {
     /// The element as written, from `<` to `>`.
@@ -11,7 +9,7 @@ pub struct Link<'a> {
 
 impl<'a> Link<'a> {
     /// Returns the value of an attribute.
-    pub fn attribute(&self, name: &str) -> Outcome<&'a str> {
+    pub fn attribute(&self, name: &str) -> Result<&'a str, String> {
         let found = self.attributes.iter().find(|(known, _)| *known == name);
         found.map(|(_, value)| *value).ok_or_else(|| format!("index.html: no `{name}` in {}", self.element))
     }
