@@ -36,7 +36,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("foreign", &[]),
     ("puzzle", &[]),
     ("decide", &[]),
-    ("written_rule", &[]),
+    ("written_rule", &["decide"]),
     ("histories", &[]),
     ("why", &[]),
     ("story", &["why"]),

@@ -14,7 +14,7 @@
 //!
 //! - The same seed or input gives the same result. Threads, clocks and files are the caller's.
 //! - A run that is found is a recording, so it can be replayed without this crate.
-//! - These modules don't use each other.
+//! - These modules don't use each other, except that `written_rule` takes its dice and the list of harms from `decide`.
 
 #![forbid(unsafe_code)]
 
