@@ -16,6 +16,7 @@ mod logs;
 mod open;
 mod output;
 mod repl;
+mod rule;
 mod run;
 mod search;
 mod servers;
@@ -114,6 +115,15 @@ enum Command {
     ///
     /// Exit status: 0 for every table that can be read, 2 otherwise.
     Logs(logs::Logs),
+    /// Checks your version of a rule of Figure 2, and looks for a run in which it does harm.
+    ///
+    /// Write a condition as in your own language: `raftarium rule win 'votes >= servers / 2'`. The log starts at 1, `/`
+    /// rounds down, and the server has already adopted any higher term.
+    ///
+    /// Exit status: 0 if it agrees with Figure 2 in every small case, 1 if it is unsafe or differs, 2 if the text has a
+    /// mistake.
+    #[command(after_help = rule::list_names())]
+    Rule(rule::Arguments),
     /// Verifies result codes of challenges by replaying them.
     ///
     /// Exit status: 0 if all reach their goal, 1 if one does not or is invalid, 2 if a file cannot be read or
@@ -205,6 +215,7 @@ pub fn run_with_page(page: Page) -> ExitCode {
         Command::Judge(arguments) => judge::judge(&arguments),
         Command::Lesson(arguments) => lesson::lesson(&arguments),
         Command::Logs(arguments) => logs::logs(&arguments),
+        Command::Rule(arguments) => rule::rule(&arguments),
         Command::Verify(arguments) => verify::verify(&arguments),
         Command::Diff(arguments) => diff::diff(&arguments),
         Command::Digest(arguments) => digest::digest(&arguments),

@@ -6,7 +6,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![forbid(unsafe_code)]
 
-use raftarium_analysis::{compare, export, log_file, puzzle, search};
+use raftarium_analysis::{compare, export, log_file, puzzle, search, written_rule};
 use raftarium_course::lesson;
 use raftarium_judge::{foreign, fuzz, histories};
 use raftarium_narration::{chart, diagram, why};

@@ -24,4 +24,5 @@ mod program;
 mod puzzles;
 mod terminal;
 mod whole_runs;
+mod written_rule;
 mod your_own_raft;
