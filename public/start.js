@@ -60,7 +60,8 @@ async function attempt(url, patience, { read, cache }) {
     wait();
     const response = await fetch(url, { signal: abort.signal, cache });
     if (response.status >= 500 || response.status === 429) throw new Error(`${url} answers ${response.status}`);
-    const [result] = await Promise.all([read(response), watch(response.clone().body?.getReader())]);
+    // The copy must be made before `read` uses the body.
+    const [, result] = await Promise.all([watch(response.clone().body?.getReader()), read(response)]);
     return result;
   } finally {
     clearTimeout(timer);
