@@ -39,6 +39,8 @@ const ONLY_ON_SITE = /<meta http-equiv=[^>]*>|<p class="late">.*?<\/p>|<p><a hre
 // A browser would queue further requests, and `download` would take that for a network that hangs.
 const MAX_REQUESTS = 6;
 const MAX_ATTEMPTS = 3;
+// The rest of the time goes into compressing.
+const SHARE_OF_READING = 0.85;
 
 const decode = (bytes) => new TextDecoder().decode(bytes);
 const encode = (text) => new TextEncoder().encode(text);
@@ -86,6 +88,24 @@ export async function listFiles(source = findSource()) {
   return [...new Set(paths.map((path) => path.replace(/^\.\//, '')))];
 }
 
+// Returns a WebAssembly module without the names of its functions, which are most of a development build.
+function withoutCustomSections(module) {
+  const HEADER_BYTES = 8;
+  const kept = new Uint8Array(module.length);
+  kept.set(module.subarray(0, HEADER_BYTES));
+  let length = HEADER_BYTES;
+  // A section is its id, its size in LEB128, and its content. The id of a custom one is 0.
+  for (let start = HEADER_BYTES, end; start < module.length; start = end) {
+    const after = module.subarray(start + 1);
+    const digits = after.subarray(0, after.findIndex((byte) => byte < 0x80) + 1);
+    end = start + 1 + digits.length + digits.reduceRight((size, digit) => size * 128 + (digit & 0x7f), 0);
+    if (module[start] === 0) continue;
+    kept.set(module.subarray(start, end), length);
+    length += end - start;
+  }
+  return kept.subarray(0, length);
+}
+
 // Returns the source's files with the changes made, as a map from path to bytes.
 async function gatherFiles(source, changes, onProgress) {
   const unchanged = (await listFiles(source)).filter((path) => !Object.hasOwn(changes, path));
@@ -95,8 +115,9 @@ async function gatherFiles(source, changes, onProgress) {
     try {
       while (waiting.length > 0) {
         const path = waiting.shift();
-        files.set(path, await source.read(path));
-        onProgress(files.size / unchanged.length);
+        const bytes = await source.read(path);
+        files.set(path, path.endsWith('.wasm') ? withoutCustomSections(bytes) : bytes);
+        onProgress((SHARE_OF_READING * files.size) / unchanged.length);
       }
     } finally {
       // After a failure, the others stop too.
@@ -155,7 +176,7 @@ function writeHtml(html, title, contents, packed) {
 }
 
 // Returns the bytes of a file. `Contents` in crates/page/src/features/one_file.rs describes the first argument.
-// `onProgress` gets the share of the files that have been read, up to 1.
+// `onProgress` gets the share of the work that is done, from 0 to 1.
 export async function pack({ title, address = '', files: changes = {} }, onProgress = () => {}, source = findSource()) {
   const files = await gatherFiles(source, changes, onProgress);
   const contents = {
