@@ -53,15 +53,14 @@ const toModuleAddress = (script) => `data:${MEDIA_TYPES.js};charset=utf-8,${enco
 
 // Returns data addresses for the files that a worker may load, by their paths.
 async function createDataAddresses(files) {
-  const addresses = {};
-  for (const [path, bytes] of files) {
-    if (path.startsWith('lessons/')) continue;
+  const create = async ([path, bytes]) => {
     const reader = new FileReader();
     reader.readAsDataURL(new Blob([bytes], { type: MEDIA_TYPES[extensionOf(path)] }));
     await new Promise((onloadend) => Object.assign(reader, { onloadend }));
-    addresses[path] = reader.result;
-  }
-  return addresses;
+    return [path, reader.result];
+  };
+  const needed = [...files].filter(([path]) => !path.startsWith('lessons/'));
+  return Object.fromEntries(await Promise.all(needed.map(create)));
 }
 
 let dataAddresses;
