@@ -211,7 +211,7 @@ fn a_lesson_keeps_its_mark_in_a_hand_in_and_as_a_bare_code() {
     );
     let marks = fs::read_to_string(saved).expect("the marks");
     let rows: Vec<Vec<&str>> = marks.lines().skip(1).map(|row| row.split(',').take(3).collect()).collect();
-    assert_eq!(rows, [["Ana Núñez", "1", "0"], ["Bo", "1", "0"]]);
+    assert_eq!(rows, [["Ana Núñez", "1", "0"], ["Code 2", "1", "0"]]);
 }
 
 #[test]

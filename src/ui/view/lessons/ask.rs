@@ -214,7 +214,8 @@ fn true_choices<'a>(ask: &'a Ask, happened: &'a [bool]) -> impl Iterator<Item = 
     ask.choices.iter().zip(happened).filter(|(_, happened)| **happened).map(|(choice, _)| choice)
 }
 
-/// Draws what happened, and why. If the choices are shown, only screen readers need the right one repeated.
+/// Draws what happened, and why. If the choices are shown, the right one is repeated only for screen readers,
+/// and in a guide that is too low to keep the choices in sight.
 fn correct_answer_view(by: AnswerMethod, choice: &Choice) -> Html {
     let why = choice.why.as_deref().unwrap_or_default();
     let answer = fill_in(&phrase!("ask.answer_is", answer = ANSWER_SLOT), &choice.html);
@@ -224,7 +225,7 @@ fn correct_answer_view(by: AnswerMethod, choice: &Choice) -> Html {
         }
         AnswerMethod::Choice | AnswerMethod::Server => {
             let tick = if why.is_empty() { "" } else { "✓ " };
-            format!(r#"<p>{tick}<span class="out-of-sight">{answer}</span>{why}</p>"#)
+            format!(r#"<p>{tick}<span class="out-of-sight right-answer">{answer}</span>{why}</p>"#)
         }
     })
 }

@@ -126,10 +126,11 @@ fn a_lesson_in_homework_counts_once_its_skipped_question_is_answered() {
         page.wait_for_text("Imported.").await;
         let homework = "#homework=lesson:02-leader-election&lesson=02-leader-election&step=challenge";
         page.navigate(&format!("{address}{homework}")).await;
-        page.wait_for_text("Let S3 start an election").await;
+        page.wait_for_text("Get two leaders elected").await;
         skip_to_the_end(&page).await;
-        page.send_shortcut("3").await;
-        page.send_shortcut("t").await;
+        for key in ["1", "t", "2", "t"] {
+            page.send_shortcut(key).await;
+        }
         page.wait_for_text("Solved").await;
         page.wait_for_text("0 of 1 solved").await;
         page.click_element(".remaining button").await;

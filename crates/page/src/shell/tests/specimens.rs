@@ -104,6 +104,14 @@ fn lesson_progress_is_restored() {
 }
 
 #[test]
+fn a_finished_lesson_stays_finished() {
+    let text = specimen("lessons/progress.txt");
+    let course = crate::features::lessons::course::Course::new(&text);
+    assert_eq!(course.progress().write(), text);
+    assert!(course.is_solved(&crate::lesson::homework::Item::parse("lesson:02-leader-election")));
+}
+
+#[test]
 fn a_whole_run_opens_from_its_file_and_its_link() {
     for model in
         [open("run.raft", specimen("whole/run.raft")), open_address(specimen("whole/link.txt").trim())]
