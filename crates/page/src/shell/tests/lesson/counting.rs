@@ -44,7 +44,9 @@ fn answer(model: &mut Model, is_right: bool) {
             learn(model, LessonAction::Answer(choice));
         }
         Part::Do(_) => enter_line(model, "timeout S4"),
-        Part::Challenge(_) => ["timeout S1", "timeout S2"].into_iter().for_each(|line| enter_line(model, line)),
+        Part::Challenge(_) => {
+            ["timeout S1", "timeout S2"].into_iter().for_each(|line| enter_line(model, line))
+        }
         Part::Read => {}
     }
     learn(model, LessonAction::Skip);
