@@ -90,7 +90,7 @@ function describe() {
 
 /** Returns the library's pages of the manual as one text, with the links between them kept inside that text. */
 function joinManual() {
-  const names = ['library', 'library-operations', 'library-raftq', 'library-design'];
+  const names = ['library', 'library-operations'];
   const pages = names.map((name) => readFileSync(path.join(here, `../docs/${name}.md`), 'utf8'));
   return pages.join('\n').replace(/\]\(library[a-z-]*\.md#/g, '](#');
 }

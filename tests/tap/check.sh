@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the Go tap and the Python writer of docs/message-logs.md, and judges what they write.
+# Lints the Go tap and the Python writer of docs/your-own-raft.md, and judges what they write.
 # Usage: check.sh RAFTARIUM [LOGS]. Needs go, ruff and mypy. LOGS is a folder of message logs with a verdicts.json.
 set -euo pipefail
 raftarium=$(realpath "$1")
@@ -48,7 +48,7 @@ RAFT_TAP=unnamed ./raft1.test -test.run Unnamed
 [ "$(cat unnamed/* | grep -c -e '"applies":false' -e '"event":"end"}')" = 4 ]
 
 # shellcheck disable=SC2016 # the backquotes are Markdown
-sed -n '/^```python$/,/^```$/{/^```/!p}' "$root/docs/message-logs.md" >writer.py
+sed -n '/^```python$/,/^```$/{/^```/!p}' "$root/docs/your-own-raft.md" >writer.py
 ruff check .
 ruff format --check .
 mypy --strict ./*.py

@@ -100,7 +100,7 @@ enum Command {
     Tap(tap::Tap),
     /// Names the first rule of the paper that your own Raft broke, or why it stalled, from the messages of its test runs.
     ///
-    /// Reads the logs that `tap` records, or that your own code writes as `docs/message-logs.md` describes. It says
+    /// Reads the logs that `tap` records, or that your own code writes as `docs/your-own-raft.md` describes. It says
     /// only what the messages prove, so a run without a finding may still have a mistake.
     ///
     /// Exit status: 1 if a rule is broken, otherwise 2 if a log was read only in part or not at all, otherwise 0.

@@ -1,6 +1,6 @@
 //! Judges the message log of somebody else's Raft: which rule of the paper do the messages prove broken first?
 //!
-//! `docs/message-logs.md` describes the format, and `docs/judge.md` the checks.
+//! `docs/your-own-raft.md` describes the format and the checks.
 //! `reader` reads the lines, with `names` and `bodies` for
 //! the author's fields. `counting` converts their indexes, and `judge` infers and checks. `hints` says why a run may
 //! have stalled. Nothing here uses our own core, so that core can test it.

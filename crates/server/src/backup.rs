@@ -15,7 +15,8 @@ use crate::store::Store;
 
 /// A backup is this line and one [block](codec).
 const FIRST_LINE: &[u8] = b"Raftarium backup\n";
-/// The version of that block. Version 1 has no reading, and its store has no sessions.
+/// The version of that block. Version 1 has no reading, and its store has no sessions. So its keys get the time that
+/// they had left, and its request numbers are forgotten.
 const VERSION: u8 = 2;
 
 pub(super) struct Backup {

@@ -6,6 +6,9 @@
 //!
 //! Until then it [takes no part in Raft](Node::await_time). So no leader serves a key that is overdue, or grants a lock
 //! that the outage would then end.
+//!
+//! A learner's claim doesn't count, and a joint change needs a majority of both the old and the new voters. A server of
+//! an earlier release claims nothing, so the others take its time as if it had kept running.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -17,9 +17,11 @@
 //! | `vote-withheld` | Three terms. The voter's own RequestVotes show where its log ends |
 //! | `timer-not-reset` | Within a third of a timeout, three times, and in over two thirds of the elections that the server starts while it has a leader |
 //! | `slow-catch-up` | Ten steps, over a while. Steps that are repeated after a late reply don't count |
-//! | `heartbeat-flood` | Counted within a second, but within at least one timeout and at most eight |
+//! | `heartbeat-flood` | Over 100 equal heartbeats to one follower. Counted within a second, but within at least one timeout and at most eight |
 //!
-//! A test that passed never gets `nobody-campaigns`, `never-applied` or `slow-catch-up`.
+//! A test that passed never gets `nobody-campaigns`, `never-applied` or `slow-catch-up`. A log with missing lines can get
+//! only `applied-out-of-order` and `applied-differently`. `died-in-handler` needs `end` or `lost` lines, and may blame a
+//! handler that merely happened to be running. Hints may guess which field of a reply means success; checks never do.
 
 mod applies;
 mod elections;

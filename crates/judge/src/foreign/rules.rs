@@ -1,4 +1,32 @@
 //! The rules that messages can prove broken: each with its place in the paper, its usual cause and its lesson.
+//!
+//! # Innocent explanations
+//!
+//! A fault isn't reported in these cases. A *ghost* is a thread of a crashed server that is still sending, which
+//! happens in the labs' tester.
+//!
+//! - `two-votes`, `vote-forgotten`: One of the two votes is a pre-vote. Or a vote goes to a candidate that already
+//!   leads that term, so the vote can't change the result.
+//! - `two-leaders`: One sender is a ghost.
+//! - `term-went-back`, `term-forgotten`: The reply's term field may not hold the server's term: it is 0, or it echoes
+//!   the request's term, or the reply refuses an AppendEntries (some solutions then put the conflicting entry's term
+//!   into that field).
+//! - `stale-term-accepted`: The server's term rose while the handler ran.
+//! - `vote-for-stale-log`: The voter got the entry from the leader of the election's own term, so the election was
+//!   already decided. Or another handler of the voter is still running, and may have removed the entry.
+//! - `false-last-entry`: The entry may be in a snapshot.
+//! - `accepted-mismatch`: That entry may be in a snapshot, or the request is marked as a heartbeat by its own RPC or
+//!   flag.
+//! - `entry-dropped`, `log-forgotten`: The refusal may have another cause: a second handler of that server was
+//!   running at the same time, a later AppendEntries had arrived first, the server's term differs from the request's
+//!   term, or the server may have compacted the entry.
+//! - `commit-without-majority`: An earlier leader may have committed the entry.
+//! - `commit-of-old-term`: All servers have the entry.
+//! - `leader-log-changed`: The sender is a ghost.
+//! - `log-matching`: One of the commands is empty.
+//!
+//! Some faults rest on an assumption, which the report names: a server refuses only for the reasons in Figure 2, it
+//! doesn't store entries that it refuses, and a candidate votes for itself.
 
 /// The description of a rule.
 #[derive(Debug)]
