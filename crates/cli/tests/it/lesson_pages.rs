@@ -165,9 +165,22 @@ fn the_links_from_the_app_lead_to_plain_pages() {
 
 #[test]
 fn the_documents_outside_the_manual_have_no_dead_links() {
-    for document in ["README.md", "CHANGELOG.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "benches/README.md"] {
+    let documents = [
+        "README.md",
+        "CHANGELOG.md",
+        "ARCHITECTURE.md",
+        "CONTRIBUTING.md",
+        "benches/README.md",
+        "docs/contributing/extending.md",
+        "docs/contributing/faults.md",
+        "docs/contributing/releases.md",
+    ];
+    for document in documents {
+        let folder = document.rsplit_once('/').map_or(".", |(folder, _)| folder);
         for link in read(document).split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
-            assert!(link.contains("://") || is_in_repository(&resolve(document, link)), "{document}: {link}");
+            let target =
+                if link.starts_with('#') { format!("{document}{link}") } else { format!("{folder}/{link}") };
+            assert!(link.contains("://") || is_in_repository(&target), "{document}: {link}");
         }
     }
 }

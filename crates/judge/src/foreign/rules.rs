@@ -15,11 +15,11 @@
 //! - `vote-for-stale-log`: The voter got the entry from the leader of the election's own term, so the election was
 //!   already decided. Or another handler of the voter is still running, and may have removed the entry.
 //! - `false-last-entry`: The entry may be in a snapshot.
-//! - `accepted-mismatch`: That entry may be in a snapshot, or the request is marked as a heartbeat by its own RPC or
-//!   flag.
-//! - `entry-dropped`, `log-forgotten`: The refusal may have another cause: a second handler of that server was
-//!   running at the same time, a later AppendEntries had arrived first, the server's term differs from the request's
-//!   term, or the server may have compacted the entry.
+//! - `accepted-mismatch`: The previous entry may be in a snapshot, or the request is marked as a heartbeat by its own
+//!   RPC or flag.
+//! - `entry-dropped`, `log-forgotten`: A refusal of an AppendEntries may have another cause: a second handler of that
+//!   server was running at the same time, a later AppendEntries had arrived first, the server's term differs from the
+//!   request's term, or the server may have compacted the entry.
 //! - `commit-without-majority`: An earlier leader may have committed the entry.
 //! - `commit-of-old-term`: All servers have the entry.
 //! - `leader-log-changed`: The sender is a ghost.
