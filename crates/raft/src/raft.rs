@@ -102,7 +102,7 @@
 //!
 //! - `tests/scripts/` has commented scenarios, such as `figure8.raft`. `cargo it stories` runs them.
 //! - `tests/scripts/rules/` shows what goes wrong when a rule is switched off. `cargo it rules` runs those scripts.
-//! - `cargo it fuzz` checks Raft's invariants after every event of random runs; see `docs/faults.md`.
+//! - `cargo it fuzz` checks Raft's invariants after every event of random runs; see `docs/contributing/faults.md`.
 
 pub mod message;
 

@@ -21,12 +21,12 @@ macro_rules! documents {
     };
 }
 
-/// The name and text of each file in `docs/`.
+/// The name and text of each file in `docs/`. The pages in `docs/contributing/` aren't part of the manual.
 const DOCUMENTS: &[(&str, &str)] = documents! {
-    "README" "accessibility" "chart" "cli" "clients" "differences" "exports" "extending" "faults" "first-lesson" "formats" "history" "inside"
-    "installing" "judge" "languages" "lessons" "library" "library-design" "library-operations" "library-raftq"
-    "links" "message-logs" "page" "page-rules" "picture" "plans" "practice" "publishing" "puzzles" "recordings" "releases"
-    "script" "search" "server-design" "server-reference" "servers" "store" "teaching" "translation-files"
+    "README" "accessibility" "chart" "cli" "clients" "differences" "exports" "first-lesson" "formats" "history" "inside"
+    "installing" "languages" "lessons" "library" "library-operations"
+    "links" "page" "page-rules" "picture" "plans" "practice" "publishing" "puzzles" "recordings"
+    "script" "search" "server-reference" "servers" "store" "teaching" "translation-files"
     "typing" "your-own-raft"
 };
 

@@ -21,7 +21,7 @@ pub use time::check_sentences;
 /// A check returns the first violation that it finds.
 type Check = fn(&Change) -> Result<(), Violation>;
 
-/// The checks, each with the number of its invariant. docs/extending.md lists the invariants.
+/// The checks, each with the number of its invariant. docs/contributing/extending.md lists the invariants.
 pub const CHECKS: [(u8, Check); 27] = [
     (2, commands::check_offer),
     (3, commands::check_refusal),
