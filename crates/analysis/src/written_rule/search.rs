@@ -14,7 +14,7 @@ use crate::decide::Dice;
 use crate::sim::setup::MAX_SERVERS;
 
 /// The number of steps after which the search gives up, or stops shortening what it has found.
-const MAX_STEPS: usize = 20_000;
+const MAX_STEPS: usize = 12_000;
 /// The number of neighbouring steps that are removed together at first.
 const MAX_REMOVED_STEPS: usize = 8;
 
