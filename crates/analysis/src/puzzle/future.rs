@@ -2,6 +2,8 @@
 //!
 //! It isn't enough that every server that can be elected has an entry: a leader that replaces a follower's entry can make
 //! that log look older. So *safe* needs the argument of [`is_proved_safe`], and *can be lost* needs a history.
+//!
+//! In `1 2 5 / 1 3 / 1 2 2 4 / 1 / 1 2 5`, every possible winner has the entry at index 2, and yet that entry can be lost.
 
 use std::collections::BTreeSet;
 

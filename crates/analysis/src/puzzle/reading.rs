@@ -4,7 +4,13 @@
 //! This way, users notice when the table that was read isn't the one that they meant. The modules below are listed in
 //! the order in which they process the text.
 //!
-//! *Pasting a table* in `docs/puzzles.md` lists the forms.
+//! `docs/puzzles.md` lists the usual forms. These are read too:
+//!
+//! - several logs on one line: `S1: 1 2  S2: 1`, `[1, 2] [1]` or `1 2; 1`;
+//! - a program's log with a dummy first entry, which is skipped: `[{0 <nil>} {1 101}]` or `[(None, -1), (5, 1)]`;
+//! - a table with the columns *Server*, *Index* and *Term*, in which each line is one entry.
+//!
+//! A single log counts as one of three, with the other two unknown.
 
 mod lines;
 
@@ -35,7 +41,7 @@ use vocabulary::{DOWN_WORDS, LEADER_WORDS, quote};
 const MAX_TEXT_BYTES: usize = 10_000;
 
 impl Table {
-    /// Reads a table in any of the notations that `docs/puzzles.md` lists.
+    /// Reads a table in any of the notations that this module knows.
     ///
     /// # Errors
     /// A message that names the word that isn't understood, or the limit that is exceeded.
