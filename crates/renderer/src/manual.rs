@@ -23,11 +23,10 @@ macro_rules! documents {
 
 /// The name and text of each file in `docs/`. The pages in `docs/contributing/` aren't part of the manual.
 const DOCUMENTS: &[(&str, &str)] = documents! {
-    "README" "accessibility" "chart" "cli" "clients" "differences" "exports" "first-lesson" "formats" "history" "inside"
-    "installing" "languages" "lessons" "library" "library-operations"
-    "links" "page" "page-rules" "picture" "plans" "practice" "publishing" "puzzles" "recordings"
-    "script" "search" "server-reference" "servers" "store" "teaching" "translation-files"
-    "typing" "your-own-raft"
+    "README" "accessibility" "cli" "clients" "differences" "exports" "first-lesson" "formats" "history"
+    "installing" "languages" "lessons" "library" "library-operations" "links" "page" "picture" "plans"
+    "practice" "publishing" "puzzles" "script" "search" "server-reference" "servers" "store" "teaching"
+    "your-own-raft"
 };
 
 /// Returns the path of a document's page. Four pages are outside [`FOLDER`], because people have links to them there.
