@@ -62,6 +62,14 @@ fn a_difference_comes_with_its_smallest_case() {
 }
 
 #[test]
+fn a_run_keeps_only_the_steps_that_its_harm_needs() {
+    // The stored schedule has thirteen writes. Here, five entries of term 1 outweigh one of term 2.
+    let text = "votedFor == null && 4 * lastLogTerm + lastLogIndex >= 4 * log[len(log)].term + len(log)";
+    let Answer::Unsafe(story) = answer(Rule::Vote, text) else { panic!("no run") };
+    assert_eq!(story.script.matches("SET x").count(), 6, "{}", story.script);
+}
+
+#[test]
 fn no_small_case_is_counted_twice() {
     for rule in Rule::ALL {
         let cases: Vec<String> = SmallCases::new(rule).map(|case| format!("{case:?}")).collect();
