@@ -38,9 +38,13 @@ pub mod hand_out;
 #[cfg(feature = "texts")]
 pub mod json;
 #[cfg(feature = "texts")]
+pub mod languages;
+#[cfg(feature = "texts")]
 pub mod markdown;
 #[cfg(feature = "texts")]
 pub mod read;
+#[cfg(feature = "texts")]
+pub mod rendered;
 #[cfg(feature = "texts")]
 pub mod sources;
 #[cfg(feature = "texts")]

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use super::languages::FOLDER;
 use super::render::MANIFEST_FILE;
 use crate::lesson::course::Files;
+use crate::lesson::languages::FOLDER;
 use crate::lesson::parcel;
 use crate::script::error::escaped;
 use crate::text_file;

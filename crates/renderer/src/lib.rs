@@ -12,7 +12,6 @@ use raftarium_sim::{recording, script, sim, words};
 pub mod fallback;
 pub mod folder;
 pub mod hosting;
-pub mod languages;
 pub mod render;
 pub mod text_file;
 

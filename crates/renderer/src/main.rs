@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use raftarium_course::lesson::course::{Course, Files};
-use raftarium_course::lesson::{self, Fault};
-use raftarium_renderer::{fallback, folder, languages, render};
+use raftarium_course::lesson::{self, Fault, languages};
+use raftarium_renderer::{fallback, folder, render};
 
 fn main() -> ExitCode {
     let arguments: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();

@@ -1,10 +1,10 @@
 //! Renders a course into files.
 
 use super::hosting::Hosting;
-use super::{fallback, languages, manual, sheets};
+use super::{fallback, manual, sheets};
 use crate::lesson::code::checksum;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::json;
+use crate::lesson::{json, languages};
 
 /// Renders all output files, keyed by name: the app's data, the plain pages, the fallback glossary and misconceptions
 /// for lesson authors, the translations, and a manifest.
@@ -41,6 +41,11 @@ fn list_files(files: &[(String, String)]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lesson::hand_out::Included;
+
+    const NO_NOTES: Included = Included { notes: false, ..Included::ALL };
+    const NO_HINTS: Included = Included { hints: false, ..Included::ALL };
+    const NO_SOLUTIONS: Included = Included { solutions: false, ..Included::ALL };
 
     const LESSON: &str = "---\ntitle: One\nminutes: 5\nquestion: Who leads?\n---\n\n## First\n\nThe end (§5.2).\n\n\
         ```notes 60s\nWait for hands.\n```\n";
@@ -49,8 +54,8 @@ mod tests {
         ```solution\nnote \"The trick\"\nkill S3\n```\n";
     const GERMAN_CHALLENGE: &str = "text.1 = Einer soll abstürzen (§5.2).\ndo.1 = Der letzte ist aus.\nhint.1 = Drücke ihn.\nnote.1 = Der Trick\n";
 
-    /// Returns the names of the rendered files that have one of these texts, after `change` has changed the course.
-    fn find_files(change: fn(&mut Course), wanted: &[&str]) -> Vec<String> {
+    /// Returns the names of the rendered files that have one of these texts, if only what is `included` is rendered.
+    fn find_files(included: Included, wanted: &[&str]) -> Vec<String> {
         let texts = [
             ("a/lesson.md", LESSON),
             ("challenges/crash.md", CHALLENGE),
@@ -61,7 +66,7 @@ mod tests {
         let texts: Files = texts.into_iter().map(|(path, text)| (path.into(), text.into())).collect();
         let (mut course, faults) = Course::read(&texts, &fallback::lists());
         assert_eq!(faults, []);
-        change(&mut course);
+        course.withhold(included);
         let is_manual = |text: &str| text.contains("<div class=\"manual\">");
         let mut files = render(&course, &texts);
         files.retain(|_, text| !is_manual(text) && wanted.iter().any(|part| text.contains(part)));
@@ -72,33 +77,30 @@ mod tests {
     #[test]
     fn no_file_has_a_withheld_solution_in_any_edition_or_language() {
         let solution = ["kill S3", "The trick", "Der Trick"];
-        let published = find_files(Course::withhold_notes, &solution);
+        let published = find_files(NO_NOTES, &solution);
         for name in
             ["challenge-crash.json", "challenges.all.json", "challenges.html", "languages/de/phrases.txt"]
         {
             assert!(published.contains(&name.into()), "{name} in {published:?}");
         }
-        assert_eq!(find_files(Course::withhold_solutions, &solution), [""; 0]);
-        let translated = find_files(Course::withhold_solutions, &["Drücke ihn"]);
+        assert_eq!(find_files(NO_SOLUTIONS, &solution), [""; 0]);
+        let translated = find_files(NO_SOLUTIONS, &["Drücke ihn"]);
         assert!(translated.contains(&"languages/de/challenge-crash.json".into()), "{translated:?}");
     }
 
     #[test]
     fn no_file_has_a_withheld_hint_in_any_edition_or_language() {
         let hints = ["Press it", "Drücke ihn"];
-        assert!(find_files(Course::withhold_solutions, &hints).contains(&"challenges.html".into()));
-        assert_eq!(find_files(Course::withhold_hints, &hints), [""; 0]);
-        let translated = find_files(Course::withhold_hints, &["Der letzte ist aus"]);
+        assert!(find_files(NO_SOLUTIONS, &hints).contains(&"challenges.html".into()));
+        assert_eq!(find_files(NO_HINTS, &hints), [""; 0]);
+        let translated = find_files(NO_HINTS, &["Der letzte ist aus"]);
         assert!(translated.contains(&"languages/de/challenge-crash.json".into()), "{translated:?}");
     }
 
     #[test]
     fn no_file_has_withheld_notes_in_any_language() {
         let notes = ["Wait for hands", "Warte auf Hände"];
-        assert_eq!(
-            find_files(Course::withhold_solutions, &notes),
-            ["a.json", "languages/de/a.json", "notes.html"]
-        );
-        assert_eq!(find_files(Course::withhold_notes, &notes), [""; 0]);
+        assert_eq!(find_files(NO_SOLUTIONS, &notes), ["a.json", "languages/de/a.json", "notes.html"]);
+        assert_eq!(find_files(NO_NOTES, &notes), [""; 0]);
     }
 }

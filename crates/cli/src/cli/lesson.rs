@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
-use raftarium_renderer::{fallback, folder, hosting, languages};
+use raftarium_renderer::{fallback, folder, hosting};
 
 use super::destination::{Destination, write_all};
 use super::output::Output;
@@ -17,6 +17,7 @@ use crate::lesson::check::{
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::OWN_COURSE_START;
 use crate::lesson::hand_out::Included;
+use crate::lesson::languages;
 use crate::script::error::escaped;
 use out_folder::OutFolder;
 
@@ -118,18 +119,6 @@ impl Extras {
         ];
         omissions.into_iter().filter(|(applies, _)| *applies).map(|(_, sentence)| sentence).collect()
     }
-
-    fn withhold_others(self, course: &mut Course) {
-        if !self.with_notes {
-            course.withhold_notes();
-        }
-        if !self.with_hints {
-            course.withhold_hints();
-        }
-        if !self.with_solutions {
-            course.withhold_solutions();
-        }
-    }
 }
 
 /// Runs the subcommand and returns its exit status.
@@ -204,7 +193,7 @@ pub fn lesson(arguments: &Lesson) -> ExitCode {
         Lesson::Check { .. } => Ok(()),
         Lesson::Build { out, site, force, extras, .. } => {
             let omissions = extras.describe_omissions(&course);
-            extras.withhold_others(&mut course);
+            course.withhold(extras.included());
             let out = OutFolder { path: out, is_site: *site, is_forced: *force };
             out.check_apart_from(given)
                 .and_then(|()| build(&course, &files, *site))

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::code::Code;
+use super::hand_out::Included;
 use super::markdown::{self, Section};
-use super::outline::Outline;
 use super::parcel::OLD_MEANINGS_FILE;
 use super::read::{self, Lesson, Sheet};
 use super::verdict::find_edition;
@@ -111,30 +111,14 @@ impl Course {
         self.challenges.iter().chain(&self.earlier_editions).map(|sheet| &sheet.challenge)
     }
 
-    /// Replaces the solution of each edition of each challenge by its outline, so that nothing can render it.
-    ///
-    /// A task in a lesson keeps its solution, because the lesson's next step begins with it.
-    pub fn withhold_solutions(&mut self) {
-        for sheet in self.challenges.iter_mut().chain(&mut self.earlier_editions) {
-            let solution = std::mem::take(&mut sheet.task.solution.text);
-            sheet.task.outline.get_or_insert_with(|| Outline::of(&solution));
-        }
-    }
-
-    /// Removes the hints of each edition of each challenge, so that nothing can render them.
-    pub fn withhold_hints(&mut self) {
-        for sheet in self.challenges.iter_mut().chain(&mut self.earlier_editions) {
-            sheet.task.hints.clear();
-        }
-    }
-
-    /// Removes the speaker's notes, so that nothing can render them.
-    pub fn withhold_notes(&mut self) {
+    /// Removes what isn't `included` from the lessons and from each edition of each challenge, so that nothing can render it.
+    pub fn withhold(&mut self, included: Included) {
         for step in self.lessons.iter_mut().flat_map(|lesson| &mut lesson.steps) {
-            step.notes.clear();
+            included.withhold_notes(&mut step.notes);
         }
-        for sheet in self.challenges.iter_mut().chain(&mut self.earlier_editions) {
-            sheet.notes.clear();
+        for Sheet { task, notes, .. } in self.challenges.iter_mut().chain(&mut self.earlier_editions) {
+            included.withhold_notes(notes);
+            included.withhold_help(&mut task.hints, &mut task.solution.text, &mut task.outline);
         }
     }
 

@@ -1,12 +1,13 @@
 //! Prepares the source files of lessons for students, by removing what only their teacher should read.
 //!
-//! A link holds source files, so the texts themselves are cut here. A site is rendered from a [`Course`], which withholds
-//! the same things.
+//! A link holds source files, so the texts themselves are cut here. A site is rendered from a [`Course`], and the one file
+//! holds [rendered](super::rendered) files. [`Included`] removes the same things from both.
 
 use std::collections::BTreeSet;
 
 use super::course::{Course, Files};
 use super::markdown::{self, Block};
+use super::outline::Outline;
 use super::parcel::{OLD_MEANINGS_FILE, list_named_files, outline_path};
 use super::read::split_key;
 
@@ -25,6 +26,29 @@ pub struct Included {
 
 impl Included {
     pub const ALL: Included = Included { notes: true, hints: true, solutions: true };
+
+    /// Removes the speaker's notes of a step or a challenge, unless they are included.
+    pub(super) fn withhold_notes<Notes: Default>(self, notes: &mut Notes) {
+        if !self.notes {
+            *notes = Notes::default();
+        }
+    }
+
+    /// Removes a challenge's hints, and replaces its solution by an outline, unless they are included.
+    pub(super) fn withhold_help<Hint>(
+        self,
+        hints: &mut Vec<Hint>,
+        solution: &mut String,
+        outline: &mut Option<Outline>,
+    ) {
+        if !self.hints {
+            hints.clear();
+        }
+        if !self.solutions {
+            let script = std::mem::take(solution);
+            outline.get_or_insert_with(|| Outline::of(&script));
+        }
+    }
 
     /// Returns which of these things the files have.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -56,7 +80,7 @@ pub fn prepare(files: &Files, included: Included) -> Files {
     }
     if !included.solutions {
         let (mut course, _) = Course::read(files, &Files::new());
-        course.withhold_solutions();
+        course.withhold(included);
         for sheet in course.challenges.iter().chain(&course.earlier_editions) {
             prepared
                 .insert(outline_path(&sheet.prose.file), serde_json::json!(sheet.task.outline).to_string());
@@ -150,9 +174,7 @@ mod tests {
             let mut files = list_files("\n");
             files.extend(has_old_meanings.then(|| (OLD_MEANINGS_FILE.into(), String::new())));
             let (mut site, _) = Course::read(&files, &Files::new());
-            site.withhold_notes();
-            site.withhold_hints();
-            site.withhold_solutions();
+            site.withhold(Included::default());
             let link = parcel::encode(&prepare(&files, Included::default())).unwrap();
             let received = parcel::decode(&link).unwrap().unwrap();
             let (course, faults) = Course::read(&received, &Files::new());
@@ -164,7 +186,7 @@ mod tests {
     #[test]
     fn a_challenge_that_was_opened_as_a_lesson_keeps_its_secrets_too() {
         let text = CHALLENGE.replace("solution answer.raft", "solution\nnote \"SOLUTION\"");
-        let files = parcel::of_text("crash.md", &text).unwrap();
+        let files = Files::from([("crash/lesson.md".into(), text)]);
         assert_eq!(find_secrets(&prepare(&files, Included::default())), [false; 3]);
     }
 }

@@ -16,7 +16,7 @@ use crate::lesson::markdown::{html, html_inline};
 use crate::lesson::means::parse_lines;
 use crate::lesson::read::{Ask, Choice, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::target::Target;
-use crate::lesson::{Fault, Passage, data};
+use crate::lesson::{Fault, Passage, data, languages};
 use crate::script::Line;
 use crate::sim::statement::Statement;
 
@@ -48,12 +48,19 @@ fn json_file(name: &str, value: impl Serialize) -> (String, String) {
 }
 
 /// Checks and renders draft lessons. `texts` is `[{path: text}, {path: text}]`: the drafts, and the course's files that
-/// they fall back on. Returns JSON with `faults`, each as file, line and message, and `files` by name.
+/// they fall back on. Returns JSON with `faults`, each as file, line and message, and `files` by name,
+/// with their translations.
 ///
 /// Drafts that fall back on nothing are from a link. If they are too much work, the JSON has only a `refusal`.
 pub fn preview(texts: &str) -> String {
     let Ok((texts, lent)) = serde_json::from_str::<(Files, Files)>(texts) else { return "null".into() };
     let (course, mut faults) = Course::read(&texts, &lent);
+    if lent.is_empty() {
+        // Without the course's lists, a link to one of their entries would count as a fault.
+        let dead_links = course.check_links();
+        faults.retain(|fault| !dead_links.contains(fault));
+    }
+    faults.extend(languages::read(&course, &texts).into_iter().flat_map(|translation| translation.faults));
     match if lent.is_empty() { check_within_one_budget(&course) } else { Ok(check(&course)) } {
         Ok(found) => faults.extend(found),
         Err(limit) => return json!({ "refusal": limit.to_string() }).to_string(),
@@ -64,7 +71,7 @@ pub fn preview(texts: &str) -> String {
         faults.push(Fault { file: "lesson.md".into(), line: 1, message: message.into() });
     }
     let faults = faults.iter().map(|fault| json!([&*fault.file, fault.line, fault.message]));
-    let files: Files = files(&course).into_iter().collect();
+    let files: Files = files(&course).into_iter().chain(languages::render(&course, &texts)).collect();
     json!({ "faults": faults.collect::<Vec<_>>(), "files": files }).to_string()
 }
 

@@ -61,13 +61,35 @@ fn describe(error: PackError) -> &'static str {
     }
 }
 
-/// Returns a lesson's text as a folder with one lesson, or `None` if the text has no front matter with a title.
+/// Returns the text of a lesson or a challenge as a folder with only that in it, or `None` if the text has no front matter with a title.
 pub fn of_text(file_name: &str, text: &str) -> Option<Files> {
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_lesson = lines.next()?.starts_with(['-', '—', '–'])
         && lines.any(|line| line.to_lowercase().starts_with("title"));
     let id = id_of(file_name.strip_suffix(".md").unwrap_or(file_name));
-    is_lesson.then(|| Files::from([(format!("{id}/lesson.md"), text.into())]))
+    is_lesson.then(|| place_challenges(Files::from([(format!("{id}/lesson.md"), text.into())])))
+}
+
+/// Moves each challenge that is at the top of a folder, or was taken for a lesson, to `challenges/`, with its scripts.
+pub fn place_challenges(mut files: Files) -> Files {
+    for (path, text) in files.clone() {
+        let name = path.strip_suffix("/lesson.md").or(path.strip_suffix(".md"));
+        let Some(name) = name.filter(|name| !name.contains('/')) else { continue };
+        let (page, _) = markdown::page(&path.as_str().into(), &text);
+        let has_key = |wanted: &str| page.head.iter().any(|(key, _)| key == wanted);
+        let place = format!("challenges/{}.md", id_of(name));
+        if has_key("minutes") || !(has_key("level") || has_key("par")) || files.contains_key(&place) {
+            continue;
+        }
+        for (old, new) in list_named_files(&path, &text).iter().zip(list_named_files(&place, &text)) {
+            if let Some(script) = files.get(old).cloned() {
+                files.entry(new).or_insert(script);
+            }
+        }
+        files.remove(&path);
+        files.insert(place, text);
+    }
+    files
 }
 
 /// Turns the name of a file or folder into one that an address can hold.
@@ -170,6 +192,21 @@ mod tests {
         ];
         let chosen = select(&all.map(|(path, text)| (path.into(), text.into())).into(), "a/lesson.md");
         assert_eq!(Vec::from_iter(chosen.keys()), [all[0].0, all[1].0, all[4].0, all[5].0]);
+    }
+
+    #[test]
+    fn a_challenge_is_known_by_its_front_matter_wherever_it_lies() {
+        let challenge = "---\ntitle: Mine\nlevel: 1\npar: 1\n---\n```show start.raft\n```";
+        let list_paths = |files: Files| Vec::from_iter(files.into_keys());
+        assert_eq!(list_paths(of_text("my task.md", challenge).unwrap()), ["challenges/my-task.md"]);
+        let lesson = "---\ntitle: Mine\nminutes: 5\nlevel: 1\n---";
+        assert_eq!(list_paths(of_text("mine.md", lesson).unwrap()), ["mine/lesson.md"]);
+        let folder = [("mine.md", challenge), ("start.raft", ""), ("glossary.md", "## Term")];
+        let placed = place_challenges(folder.map(|(path, text)| (path.into(), text.into())).into());
+        assert_eq!(
+            list_paths(placed),
+            ["challenges/mine.md", "challenges/start.raft", "glossary.md", "start.raft"]
+        );
     }
 
     #[test]

@@ -49,7 +49,7 @@ impl Course {
     }
 
     /// Returns faults for dead links, unknown sources and unused entries.
-    pub(super) fn check_links(&self) -> Vec<Fault> {
+    pub(crate) fn check_links(&self) -> Vec<Fault> {
         let mut links = LinkChecker { course: self, used: BTreeSet::new(), faults: Vec::new() };
         self.lessons.iter().for_each(|lesson| links.check_lesson(lesson));
         self.challenges.iter().for_each(|sheet| links.check_sheet(sheet));

@@ -8,6 +8,7 @@ use crate::features::lessons::{data, requests};
 use crate::features::search;
 use crate::features::search::state::Item;
 use crate::features::stage::menu;
+use crate::lesson::hand_out::Included;
 use crate::lesson::means::{needs_action_buttons, parse_lines};
 use crate::lesson::verdict::verify_code;
 use crate::model::action::{Action, ToolAction};
@@ -171,7 +172,7 @@ fn open_without_solution(id: &str) -> Model {
     static FILES: OnceLock<BTreeMap<String, String>> = OnceLock::new();
     let files = FILES.get_or_init(|| {
         let mut course = course();
-        course.withhold_solutions();
+        course.withhold(Included { solutions: false, ..Included::ALL });
         json::files(&course).into_iter().collect()
     });
     let mut model = new_model();
@@ -219,7 +220,7 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
         panic!("{:?}", model.open_lesson().at())
     };
     let mut withheld = course();
-    withheld.withhold_solutions();
+    withheld.withhold(Included { solutions: false, ..Included::ALL });
     assert!(verify_code(withheld.editions(), code).is_ok());
 
     let mut presented = open_without_solution("elect-s3");

@@ -129,9 +129,7 @@ fn an_own_lesson_plays_as_its_author_saw_it() {
         }
     }
     // Its scripts expect the old meanings. It was handed out without a list of misconceptions.
-    let mut faults = model.services.drafts.as_ref().unwrap().faults().to_vec();
-    faults.retain(|(_, _, message)| !message.contains("misconception"));
-    assert_eq!(faults, []);
+    assert_eq!(model.services.drafts.as_ref().unwrap().faults(), []);
     let question = LessonAction::Open(LessonLink::lesson("locks", Some("a-split")));
     for msg in [question, LessonAction::Skip, LessonAction::Answer(Some(0)), LessonAction::Skip] {
         update(&mut model, Action::Lesson(msg));

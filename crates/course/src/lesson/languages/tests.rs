@@ -18,7 +18,12 @@ fn files(lesson: &str, german: &str, phrases: &str) -> (Course, Files) {
     let files =
         [("a/lesson.md", lesson), ("languages/de/a.txt", german), ("languages/de/phrases.txt", phrases)];
     let files: Files = files.into_iter().map(|(path, text)| (path.into(), text.into())).collect();
-    (Course::read(&files, &crate::fallback::lists()).0, files)
+    let lists = [
+        ("glossary.md", include_str!("../../../../../lessons/glossary.md")),
+        ("misconceptions.md", include_str!("../../../../../lessons/misconceptions.md")),
+        ("figure-2.md", include_str!("../../../../../lessons/figure-2.md")),
+    ];
+    (Course::read(&files, &lists.map(|(path, text)| (path.into(), text.into())).into()).0, files)
 }
 
 fn rendered(lesson: &str, german: &str, phrases: &str, name: &str) -> String {
@@ -131,8 +136,8 @@ fn preparing_keeps_every_translation_and_comment() {
 #[test]
 fn the_phrases_of_earlier_releases_reach_the_page_as_far_as_english_still_has_them() {
     let specimens = [
-        include_str!("../../../../tests/specimens/phrases.txt"),
-        include_str!("../../../../tests/specimens/phrases-4f07cb25.txt"),
+        include_str!("../../../../../tests/specimens/phrases.txt"),
+        include_str!("../../../../../tests/specimens/phrases-4f07cb25.txt"),
     ];
     let known: BTreeSet<String> = english_phrases().into_iter().map(|(key, _)| key).collect();
     let key_of = |line: &str| line.split(' ').next().unwrap().to_owned();

@@ -17,7 +17,7 @@ use crate::lesson::{Fault, json};
 use crate::words::language::{Language, english_phrases, note_name, phrase};
 
 /// The folder of the languages, in a course and in its rendered files.
-pub(super) const FOLDER: &str = "languages";
+pub const FOLDER: &str = "languages";
 
 /// The name of the file with the phrases of the page.
 const PHRASES: &str = "phrases";
@@ -44,7 +44,7 @@ pub fn read(course: &Course, files: &Files) -> Vec<Translation> {
 }
 
 /// Returns the files that the page loads: the list of languages, and each one's phrases and lessons.
-pub(super) fn render(course: &Course, files: &Files) -> Vec<(String, String)> {
+pub fn render(course: &Course, files: &Files) -> Vec<(String, String)> {
     let mut list = format!("en = {}\n", Language::english().render(&phrase!("language.name")));
     let mut rendered = vec![(format!("{FOLDER}/en/{FIGURE_2_FILE}"), json::figure_2(course))];
     for translation in read(course, files).iter().filter(|translation| is_code(&translation.code)) {

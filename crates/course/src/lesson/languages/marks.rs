@@ -3,8 +3,7 @@
 use serde_json::Value;
 
 use crate::lesson::data::ALL_CHALLENGES;
-use crate::page::escape_html;
-
+use crate::lesson::html::escape_attribute;
 use crate::lesson::sources::translate_sources;
 use crate::words::language::{Language, phrase};
 
@@ -57,7 +56,7 @@ impl Marker<'_> {
         let words = |it: &Value| [&it["html"], &it["ask"]["html"], &it["do"]["html"]].map(text).concat();
         if words(own) == words(english) && !words(own).is_empty() {
             change_strings(own, &|html| html.replace("<p>", "<p lang=\"en\">"));
-            let notice = escape_html(self.notice);
+            let notice = escape_attribute(self.notice);
             own["html"] = format!("<p class=\"untranslated\">{notice}</p>\n{}", text(&own["html"])).into();
         }
     }
