@@ -26,12 +26,22 @@ if (serviceWorker) {
   // A first visit may stay open until after a deployment. On later visits, boot.js loads this.
   serviceWorker.addEventListener('controllerchange', () => import('./addresses.js').catch(console.warn));
   document.addEventListener('visibilitychange', () => document.hidden || checkForUpdate());
-  // On a first visit, the page may fetch the cases before the worker sees its requests.
-  addEventListener('cases-loaded', async () => (await serviceWorker.ready).active.postMessage('cases'));
+  const register = () => serviceWorker.register(new URL('sw.js', document.baseURI));
+  // The menu calls this. It returns whether the copy has everything, and fails if the browser allows no copy.
+  globalThis.completeOfflineCopy = async () => {
+    const { installing, waiting, active } = await register();
+    const worker = installing ?? waiting ?? active;
+    const { port1, port2 } = new MessageChannel();
+    worker.postMessage('everything', [port2]);
+    return new Promise((done) => {
+      port1.onmessage = ({ data }) => done(data === true);
+      worker.onstatechange = () => worker.state === 'redundant' && done(false);
+    });
+  };
   // One request that hangs keeps the page from ever counting as loaded.
   Promise.race(['load', 'whole'].map((type) => new Promise((done) => addEventListener(type, done)))).then(async () => {
     try {
-      await serviceWorker.register(new URL('sw.js', document.baseURI));
+      await register();
       await checkForUpdate();
     } catch (error) {
       // The page works without an offline copy.

@@ -15,12 +15,20 @@ const texts = new URL('lessons/', here);
 // An empty cache entry ties an open page to its version. A variable would be lost when the browser stops this worker.
 const PIN = `${here}.client/`;
 
-// The files that are kept only once they are used: translations, and the judge of message logs.
+// The files that are kept only once they are used, or once the menu asks for everything: translations, and the judge of message logs.
 const ON_DEMAND = /^(lessons\/languages\/[^/]+\/|message[-_]log[._])/;
 // The start of a path in the lessons' folder that belongs to a language, with the language's code.
 const LANGUAGE_FOLDER = /^languages\/([^/ ]+)\//;
-// The cases of "Be a server" are kept once a page has used them. Each new version fetches them again.
-const CASES = new URL('cases.txt', here).href;
+const JUDGE_FILES = ['message_log.js', 'message_log_bg.wasm', 'message-log.css'];
+// The list of the files that the page fetches by itself, such as the cases of "Be a server" and what packs the one file.
+const COPIED_FILES = new URL('copied-files.txt', here).href;
+// An empty cache entry marks a version that has the files on demand too. The next version then fetches them at once.
+const EVERYTHING = `${here}.everything`;
+// What is shown instead of a page of the manual that the copy lacks.
+const NOT_KEPT_PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="color-scheme" content="light dark">
+<meta name="viewport" content="width=device-width, initial-scale=1"><title>Raftarium</title><h1>This page needs the network</h1>
+<p>The offline copy has <a href="${here}">the simulator</a>, <a href="${texts}index.html">the lessons</a> and
+<a href="${texts}teaching.html">Teaching</a>, but not the rest of the manual.</p>`;
 // What the copy of a plain page says if the host no longer has the page. Plain pages are always in English.
 const OUTDATED_NOTICE =
   '<p role="status"><b>This page has moved or is gone. You see a copy that may be out of date.</b></p>';
@@ -48,14 +56,14 @@ addEventListener('fetch', (event) => {
 });
 
 // A page sends the name of its script to ask for updates, and after it the code of its translation if it has one. If it
-// also sends a port, it gets 'downloading' there while that lasts, and in the end 'newer' or 'none'. A page that has
-// fetched the cases sends 'cases'.
+// also sends a port, it gets 'downloading' there while that lasts, and in the end 'newer' or 'none'. A page that sends
+// 'everything' gets there whether the copy is complete.
 addEventListener('message', (event) =>
   event.waitUntil(
     (async () => {
-      if (event.data === 'cases') return keepCases();
       const { source } = event;
       const [port] = event.ports;
+      if (event.data === 'everything') return port.postMessage(await completeCopy().catch(() => false));
       const [script, language] = event.data.split(' ');
       let own = await pinned(source.id);
       const [cached] = await versions();
@@ -120,7 +128,8 @@ async function openPlainPage(event) {
   // The browser goes on to a redirect's target by itself, and asks here again.
   if (response?.ok || response?.type === 'opaqueredirect') return response;
   const copy = await openCopy(request.url, resultingClientId);
-  if (!copy?.ok || !isGone(response)) return copy ?? fetched;
+  const explain = () => new Response(NOT_KEPT_PAGE, { status: 503, headers: { 'Content-Type': 'text/html' } });
+  if (!copy?.ok || !isGone(response)) return copy ?? fetched.catch(explain);
   return new Response((await copy.text()).replace('<main>', `<main>${OUTDATED_NOTICE}`), copy);
 }
 
@@ -140,7 +149,7 @@ async function answer({ request, clientId, resultingClientId }) {
   // A plain page without a pin came from the host.
   if (!navigates && !own && isPlainPage((await clients.get(clientId))?.url))
     return fetch(request, { cache: 'no-cache' });
-  const hit = await readCopy(navigates && isPage(request.url) ? here : request.url, resultingClientId, own);
+  const hit = await readCopy(isPage(request.url) ? here : request.url, resultingClientId, own);
   if (hit) return hit;
   return own && ON_DEMAND.test(request.url.slice(here.href.length)) ? addToVersion(own, request.url) : fetch(request);
 }
@@ -231,8 +240,9 @@ async function download() {
     await store(cache, [...files, ...['favicon.svg', 'language.js'].map((name) => new URL(name, here).href)]);
     await store(cache, listed(list));
     for (const code of await languagesToKeep(previous)) await store(cache, listed(list, code));
-    if (previous && (await find(previous, CASES))) await store(cache, [CASES]);
     await cache.put(new URL('files.txt', texts), new Response(list));
+    await storeCopiedFiles(cache);
+    if (previous && (await find(previous, EVERYTHING))) await storeEverything(cache);
     const sheets = files.filter((file) => new URL(file).pathname.endsWith('.css'));
     const assets = await Promise.all(
       sheets.map(async (sheet) => {
@@ -282,11 +292,51 @@ async function keepLanguage(version, code) {
   if (missing.length > 0 && version.endsWith((await readHost()).id)) await store(await caches.open(version), missing);
 }
 
-// Adds the cases to the versions that lack them.
-async function keepCases() {
-  for (const version of await versions()) {
-    if (!(await find(version, CASES))) await store(await caches.open(version), [CASES]);
-  }
+// Adds everything but the manual to the newest version. Returns true, or throws.
+async function completeCopy() {
+  const isComplete = async (version) => Boolean(version && (await find(version, EVERYTHING)));
+  if (await isComplete((await versions())[0])) return true;
+  await renew();
+  const [newest] = await versions();
+  if (!newest) throw new Error('no version is kept');
+  await storeEverything(await caches.open(newest));
+  return true;
+}
+
+async function storeCopiedFiles(cache) {
+  await storeMissing(cache, [COPIED_FILES]);
+  const list = await (await cache.match(COPIED_FILES)).text();
+  await storeMissing(
+    cache,
+    list
+      .split('\n')
+      .filter(Boolean)
+      .map((path) => new URL(path, here).href),
+  );
+}
+
+async function storeEverything(cache) {
+  const list = await (await cache.match(new URL('files.txt', texts))).text();
+  const codes = new Set(list.split('\n').map((line) => line.match(LANGUAGE_FOLDER)?.[1]));
+  // An earlier worker may have kept this version.
+  await storeCopiedFiles(cache);
+  await storeMissing(
+    cache,
+    [...codes].flatMap((code) => listed(list, code)),
+  );
+  await storeMissing(
+    cache,
+    JUDGE_FILES.map((path) => new URL(path, here).href),
+  );
+  await cache.put(EVERYTHING, new Response());
+}
+
+async function storeMissing(cache, urls) {
+  const hits = await Promise.all(urls.map((url) => cache.match(url)));
+  await store(
+    cache,
+    urls.filter((_, index) => !hits[index]),
+  );
 }
 
 // Revalidates a file with the host, whatever its Cache-Control says. Tries again if that fails or hangs.

@@ -90,10 +90,6 @@ fn Screen(Props { round, needs_bank, children, send }: &Props) -> Html {
 
 async fn fetch_bank(send: Callback<Msg>) {
     let text = download_text(BANK_ADDRESS).await;
-    if let (Ok(_), Some(window), Ok(event)) = (&text, web_sys::window(), Event::new("cases-loaded")) {
-        // `public/offline.js` then has the file kept. Only an event that is under way can't be dispatched.
-        let _ = window.dispatch_event(&event);
-    }
     send.emit(Msg::Reply(Ticket::Page, Reply::Cases(text)));
 }
 

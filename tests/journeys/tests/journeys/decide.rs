@@ -101,15 +101,12 @@ fn cases_and_their_verdicts_fit_a_phone_in_every_language() {
 }
 
 #[test]
-fn the_cases_are_fetched_on_first_use_and_then_work_offline() {
+fn the_cases_work_offline_after_a_visit_to_the_first_screen() {
     const IS_KEPT: &str = "caches.match(arguments[0]).then(hit => arguments[1](!!hit))";
     journey_with_site("be a server offline", async |page: Page, site| {
         let is_kept =
             async |page: &Page, file: &str| page.eval_async::<bool>(IS_KEPT, vec![file.into()]).await;
         page.wait_for("the offline copy", async |page| is_kept(&page, "./").await.then_some(())).await;
-        assert!(!is_kept(&page, "cases.txt").await);
-        page.eval::<()>("location.hash = '#decide'", vec![]).await;
-        page.wait_for("the kept cases", async |page| is_kept(&page, "cases.txt").await.then_some(())).await;
         site.go_offline();
         page.navigate("about:blank").await;
         page.navigate(&format!("{}#case=88", site.address)).await;
