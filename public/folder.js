@@ -4,7 +4,8 @@ import { locate } from './start.js';
 
 const MAX_BYTES = 1 << 20;
 const MAX_FILES = 500;
-const isText = (path) => /\.(md|raft)$/.test(path) && !path.split('/').some((part) => part.startsWith('.'));
+const isText = (path) =>
+  /\.(md|raft)$|^languages\/.+\.txt$/.test(path) && !path.split('/').some((part) => part.startsWith('.'));
 
 let rescan = null; // reads the folder once more
 let lastTexts = '';

@@ -11,6 +11,7 @@ pub(crate) mod dropped_files;
 pub(crate) mod fetching;
 pub(crate) mod files;
 pub(crate) mod focus;
+pub(crate) mod handout;
 #[doc(hidden)]
 pub mod language;
 pub(crate) mod lectures;
@@ -25,6 +26,7 @@ pub(crate) mod presentation;
 pub(crate) mod printing;
 pub(crate) mod releases;
 pub(crate) mod run_files;
+pub(crate) mod site;
 pub(crate) mod storage;
 pub(crate) mod worker;
 pub mod worker_side;
@@ -55,7 +57,7 @@ use crate::ui::state::model::keys::{self, PhysicalKey};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::page::Page;
-use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::panes::Panes;
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::screen::{Preferences, TextSize, Theme};
@@ -66,7 +68,6 @@ use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::outgoing::Outgoing;
 use crate::ui::state::shell::storage::{has_open_work, run_effect, run_requests, save_by_copy};
 use crate::ui::state::shell::typing::WordTracker;
-use crate::words::language::current::has_paper_words;
 
 const THEME_KEY: &str = "theme";
 const LETTER_SHORTCUTS_KEY: &str = "letters";
@@ -159,20 +160,6 @@ fn save_words(visitor: &Visitor) {
     }
 }
 
-/// Returns the page's address as it is shared, without a fragment.
-pub(crate) fn shared_url() -> String {
-    let app = document().query_selector(".app").ok().flatten();
-    let view = app.and_then(|app| app.get_attribute("data-view"));
-    let picture = Pane::ALL.into_iter().find(|pane| view.as_deref() == Some(pane.id()));
-    let url = embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words(), picture);
-    let server = document()
-        .query_selector("[data-inside]")
-        .ok()
-        .flatten()
-        .and_then(|it| it.get_attribute("data-inside"));
-    server.map(|server| embed::with_close_up(&url, &server)).unwrap_or(url)
-}
-
 /// Returns whether an input method takes a key. Safari ends the composition before it reports Enter, and then only the
 /// key code tells.
 pub(crate) fn is_for_input_method(event: &KeyboardEvent) -> bool {
@@ -250,7 +237,7 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
             save_setting(INPUT_HISTORY_KEY, &model.page().visitor.input_history.lines.join("\n"))
         }
         Effect::Download { name, text } => files::download_text(&name, &text),
-        Effect::SaveOneFile(contents) => spawn_local(one_file::save(contents, reply)),
+        Effect::SaveOneFile(file) => spawn_local(handout::save(Ok(file), reply)),
         Effect::SavePicture(view, format) => {
             model.page().with_run().iter().for_each(|page| files::save_picture(page, view, format, &reply))
         }
@@ -481,7 +468,7 @@ fn on_hover(name: &'static str, send: Callback<Msg>) -> EventListener {
 
 /// Copies the page's URL with `fragment`, or an `<iframe>` of that URL if `frame` gives a size.
 fn copy_page_url(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
-    let page = &shared_url();
+    let Some(page) = &site::shared_url() else { return };
     let text = match frame {
         Some(size) => embed::snippet(page, fragment, size),
         None => format!("{page}{fragment}"),

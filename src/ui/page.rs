@@ -164,6 +164,7 @@ impl Component for App {
         browser::apply_preferences(&model.page());
         let mut listeners = browser::listen(&send, left);
         browser::message_log::open_from_address(&send);
+        browser::handout::open_attached_run(&send);
         if model.page().surface.is_embedded {
             listeners.push(browser::on_fully_loaded(send.reform(|()| Input::FullyLoaded.into())));
             listeners.extend(browser::article::listen(&send));

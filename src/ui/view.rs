@@ -27,6 +27,7 @@ pub mod faults;
 pub(crate) mod figure_2;
 pub mod figures;
 pub(crate) mod guide;
+mod handout;
 pub(crate) mod harm;
 pub mod header;
 pub(crate) mod health;

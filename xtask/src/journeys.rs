@@ -15,7 +15,8 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 33] = [
+const NOT_IN_FIREFOX: [&str; 34] = [
+    "handout::once_the_menu",
     "console::a_laptop",
     "double_press::",
     "embed::each_control",

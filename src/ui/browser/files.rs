@@ -9,7 +9,7 @@ use web_sys::{Blob, HtmlAnchorElement, HtmlImageElement, Url};
 use yew::Callback;
 
 use crate::ui::browser::canvas::{self, Canvas};
-use crate::ui::browser::{clipboard, document, fetching, picture as page};
+use crate::ui::browser::{clipboard, document, fetching, picture as page, site};
 use crate::ui::state::features::history;
 use crate::ui::state::features::pictures::state::{Format, View};
 use crate::ui::state::features::pictures::{self, Title, palette};
@@ -133,10 +133,9 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
     }
 }
 
-/// Returns an address that opens the run in the picture; `None` if there is no short one.
+/// Returns an address that opens the run in the picture; `None` if there is no short one, or no site.
 fn run_link(page: &RunPage) -> Option<String> {
-    let address = web_sys::window()?.location().href().ok()?;
-    Some(format!("{}{}", address.split(['?', '#']).next()?, pictures::find_fragment(page)?))
+    Some(site::address()? + &pictures::find_fragment(page)?)
 }
 
 /// Returns CSS that embeds the fonts. A font that cannot be fetched falls back to a system font.

@@ -2,7 +2,7 @@
 
 use yew::Callback;
 
-use crate::ui::browser::{clipboard, files, window};
+use crate::ui::browser::{clipboard, files, site};
 use crate::ui::state::features::share::dialog::describe_copy;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::{Reply, Ticket};
@@ -12,9 +12,9 @@ use crate::words::with_gap;
 /// The length of a message in Discord. For a longer link, the page recommends the file.
 const MAX_CHAT_LETTERS: usize = 2_000;
 
+/// Returns the link, or without a site only its fragment, which any page can open from a file.
 fn make_link(fragment: String) -> String {
-    let address = window().location().href().unwrap_or_default();
-    format!("{}{fragment}", address.split(['?', '#']).next().unwrap_or_default())
+    site::address().unwrap_or_default() + &fragment
 }
 
 pub(crate) fn copy_link(fragment: Result<String, String>, send: &Callback<Msg>) {

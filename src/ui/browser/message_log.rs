@@ -7,9 +7,10 @@ use web_sys::{Blob, HtmlDialogElement};
 use yew::Callback;
 
 use crate::log_file::{self, SERVED_LOG_PATH, SERVED_LOG_PREFIX};
-use crate::ui::browser::{current_fragment, document, fetching};
+use crate::ui::browser::{current_fragment, document, fetching, one_file};
 use crate::ui::state::model::action::{OpenAction, PageAction, TimeAction};
 use crate::ui::state::model::msg::Msg;
+use crate::words::language::phrase;
 
 #[wasm_bindgen]
 extern "C" {
@@ -78,6 +79,9 @@ pub(crate) async fn open(name: String, file: &Blob, send: &Callback<Msg>) {
 }
 
 async fn show(name: &str, file: &Blob) -> Result<(), String> {
+    if one_file::is_running() {
+        return Err(phrase!("handout.no_judge").to_string());
+    }
     if file.size() > log_file::MAX_PAGE_BYTES as f64 {
         return Err(log_file::Refusal::larger_than(log_file::MAX_PAGE_BYTES).into_clause());
     }

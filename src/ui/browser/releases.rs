@@ -4,8 +4,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, Url};
 use yew::Callback;
 
-use crate::ui::browser::document;
 use crate::ui::browser::fetching::fetch_text;
+use crate::ui::browser::{document, site};
 use crate::ui::state::model::reply::Reply;
 
 /// Sends the URL that opens `fragment` in the release `name`, if that release is deployed.
@@ -21,7 +21,7 @@ pub fn find(name: &'static str, fragment: String, send: Callback<Reply>) {
 
 /// Returns the release's possible URLs: below this page, and next to it if this page is itself under `v/`.
 fn candidate_urls(name: &str) -> Vec<String> {
-    let page = document().base_uri().ok().flatten().unwrap_or_default();
+    let Some(page) = site::address() else { return Vec::new() };
     let below = Url::new_with_base(&format!("v/{name}/"), &page);
     let is_kept = Url::new(&page).is_ok_and(|page| page.pathname().rsplit('/').nth(2) == Some("v"));
     let beside = is_kept.then(|| Url::new_with_base(&format!("../{name}/"), &page));

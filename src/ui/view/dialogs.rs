@@ -133,7 +133,7 @@ fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) 
             let exports = page.run().map(|_| share::exports(page, dialog == Dialog::Picture, send));
             (
                 phrase!("top.share"),
-                html! { <>{ share::view_with_story(&page.screen.sharing, has_own_link, pictures.unwrap_or_default(), send) }{ for exports }</> },
+                html! { <>{ share::view_with_story(page, has_own_link, pictures.unwrap_or_default(), send) }{ for exports }</> },
             )
         }
     };

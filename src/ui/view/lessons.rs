@@ -9,6 +9,7 @@ mod dial;
 pub(crate) mod drafts;
 pub(crate) mod folded_logs;
 mod homework;
+mod homework_files;
 pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod options;
@@ -33,6 +34,7 @@ use crate::raft::ServerId;
 use crate::recording::link::locks::Locks;
 use crate::script::{Line, parse_line};
 use crate::ui::browser::document;
+use crate::ui::browser::site;
 use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::lessons::course::Course;
@@ -303,7 +305,7 @@ fn run_line(send: &Callback<Msg>, line: &str) {
 
 /// Inserts a lesson's rendered HTML.
 pub(super) fn prose(text: &str) -> Html {
-    html! { <Pointed html={text.to_string()} /> }
+    html! { <Pointed html={site::adapt_links(text)} /> }
 }
 
 /// Draws an error, with a retry button if loading failed.
@@ -322,6 +324,8 @@ fn error_view(props: &Props, why: &str) -> Html {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("lesson.step_doesnt").text() }</h2>
                 <p>{ phrase!("lesson.stops", why = why).to_string() }</p>
+                // An author has the faults in the banner.
+                { for props.drafts.iter().filter(|it| !it.is_from_author()).map(|it| drafts::faults(it)) }
             </div>
         };
     }
@@ -329,7 +333,7 @@ fn error_view(props: &Props, why: &str) -> Html {
         <div class="lesson-text" role="alert">
             <h2>{ phrase!("lesson.lesson_didnt").text() }</h2>
             <p>{ phrase!("lesson.why", why = why).to_string() }</p>
-            <p>{ phrase!("lesson.opening_lesson").text() }</p>
+            if props.drafts.is_none() && site::address().is_some() { <p>{ phrase!("lesson.opening_lesson").text() }</p> }
             <p class="row">{ button(&props.send, "primary", phrase!("lesson.try_again").text(), LessonAction::Retry) }</p>
         </div>
     }

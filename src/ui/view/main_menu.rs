@@ -1,9 +1,11 @@
 //! The menu, ranked: four verbs, five places that most visitors want, and everything else folded.
 
 mod languages;
+mod offline;
 
 use yew::prelude::*;
 
+use crate::ui::browser::site;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::features::events::state::EventListAction;
 use crate::ui::state::features::share::state::ShareAction;
@@ -56,7 +58,7 @@ impl Entry {
     }
 }
 
-/// Draws the menu. If `dialog` names the preferences or *About*, that part is unfolded. `text_size` is `None` outside
+/// Draws the menu. If `dialog` names the preferences, offline use or *About*, that part is unfolded. `text_size` is `None` outside
 /// the presenter view.
 pub(crate) fn view(
     dialog: Dialog,
@@ -97,11 +99,20 @@ pub(crate) fn view(
                 <summary autofocus={dialog == Dialog::About}>{ phrase!("top.about_raftarium").text() }</summary>
                 { about::view() }
             </details>
-            <a class="manual" href="lessons/manual/index.html" target="_blank" rel="noopener">
-                { phrase!("main_menu.manual").text() }
-            </a>
+            <div class="side-by-side"><offline::Offline is_open={dialog == Dialog::Offline} />{ manual() }</div>
             <div class="wording">{ words_switch("btn", send) }<languages::Languages /></div>
         </div>
+    }
+}
+
+/// Draws the link to the manual, or says where the manual is.
+fn manual() -> Html {
+    let name = phrase!("main_menu.manual").text();
+    match site::plain_page("manual/index.html") {
+        Some(href) => html! { <a class="manual" {href} target="_blank" rel="noopener">{ name }</a> },
+        None => {
+            html! { <details><summary>{ name }</summary><p>{ phrase!("handout.no_manual").text() }</p></details> }
+        }
     }
 }
 

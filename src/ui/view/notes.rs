@@ -10,6 +10,7 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use crate::ui::browser::notes::{CLOSED_MESSAGE, Channel, MARK};
+use crate::ui::browser::site;
 use crate::ui::browser::{load_letter_shortcuts, read_key};
 use crate::ui::state::features::lecture::notes_window::PresenterMsg;
 use crate::ui::state::features::lessons::notes_keys;
@@ -148,7 +149,7 @@ fn notes_text(notes: &str) -> Html {
     match notes {
         "" => html! { <p>{ phrase!("desk.no_notes").text() }</p> },
         // The notes were rendered from Markdown without raw HTML.
-        notes => Html::from_html_unchecked(AttrValue::from(notes.to_string())),
+        notes => Html::from_html_unchecked(AttrValue::from(site::adapt_links(notes))),
     }
 }
 

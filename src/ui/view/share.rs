@@ -10,10 +10,11 @@ use crate::export::Form;
 use crate::lesson::parcel;
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
-use crate::ui::browser::clipboard;
+use crate::ui::browser::{clipboard, site};
 use crate::ui::state::features::runs::state::RunsAction;
-use crate::ui::state::features::share::dialog::describe_copy;
+use crate::ui::state::features::share::dialog::{describe_copy, describe_file};
 use crate::ui::state::features::share::embed;
+use crate::ui::state::features::share::handout::Handout;
 use crate::ui::state::features::share::state::{LinkOption, ShareAction, Sharing};
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
@@ -25,24 +26,28 @@ use crate::words::language::{Phrase, phrase};
 use crate::words::{self, with_gap};
 
 /// Renders the dialog's content, with `story` under the link: the buttons for a picture, and those of [`story::view`].
-pub(crate) fn view_with_story(sharing: &Sharing, in_lesson: bool, story: Html, send: &Callback<Msg>) -> Html {
-    html! { <Share sharing={sharing.clone()} {in_lesson} {story} send={send.clone()} /> }
+pub(crate) fn view_with_story(page: &Page, in_lesson: bool, story: Html, send: &Callback<Msg>) -> Html {
+    let (title, opening) = describe_file(page, &site::shared_query());
+    let drafts = page.services.drafts.clone();
+    let describe = move |audience| Ok(Handout::new(&title, opening.clone(), audience, drafts.clone()));
+    let one_file = super::handout::for_each_audience(phrase!("handout.share"), describe);
+    html! { <Share sharing={page.screen.sharing.clone()} {in_lesson} {one_file} {story} send={send.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
     sharing: Sharing,
     in_lesson: bool,
+    /// The buttons that save the one file.
+    one_file: Html,
     story: Html,
     send: Callback<Msg>,
 }
 
 #[component]
 fn Share(props: &Props) -> Html {
-    let Props { sharing, in_lesson, story, send } = props;
+    let Props { sharing, in_lesson, one_file, story, send } = props;
     let last_copy = use_state(|| ShareAction::Copy);
-    let page = &crate::ui::browser::shared_url();
-    let address = format!("{page}{}", sharing.fragment());
     let is_parcel = sharing.fragment().starts_with(parcel::MARK);
     let save = if is_parcel {
         Action::Share(ShareAction::SaveLesson)
@@ -53,7 +58,7 @@ fn Share(props: &Props) -> Html {
     };
     let file = send_on_click(save, send);
     if let Some(why) = sharing.refusal().filter(|_| sharing.of_lesson()) {
-        return html! { <div class="share"><p>{ with_gap(why) }{ phrase!("share.hand_out").text() }</p></div> };
+        return html! { <div class="share"><p>{ why }</p>{ one_file.clone() }</div> };
     }
     if let Some(why) = sharing.refusal() {
         return html! {
@@ -61,10 +66,29 @@ fn Share(props: &Props) -> Html {
                 <p>{ with_gap(why) }{ phrase!("share.open_file").text() }</p>
                 { branch_choice(sharing, send) }
                 <div class="row"><button class="btn primary" onclick={file}>{ phrase!("share.save_file").text() }</button></div>
+                { one_file.clone() }
                 { story.clone() }
             </div>
         };
     }
+    let locks = html! { <details open={sharing.is_assignment()}><summary>{ phrase!("share.make_assignment").text() }</summary>{ assignment(sharing, send) }</details> };
+    let Some(page) = &site::shared_url() else {
+        return html! {
+            <div class="share">
+                <p>{ phrase!("handout.no_links").text() }{ " " }{ modified_tag() }</p>
+                { branch_choice(sharing, send) }
+                { one_file.clone() }
+                if !sharing.of_lesson() {
+                    <p>{ phrase!("handout.small_file").text() }</p>
+                    <div class="row"><button class="btn" onclick={file}>{ phrase!("share.save_file").text() }</button></div>
+                }
+                { story.clone() }
+                { opening_choices(sharing, *in_lesson, send) }
+                { locks }
+            </div>
+        };
+    };
+    let address = format!("{page}{}", sharing.fragment());
     let long = sharing.is_long();
     let copy_button = |label: &'static str, copy: ShareAction, is_primary: bool| {
         let status = if *last_copy == copy { sharing.status().to_string() } else { String::new() };
@@ -94,17 +118,8 @@ fn Share(props: &Props) -> Html {
                 { copy_button(phrase!("share.copy_link").text(), ShareAction::Copy, !long) }
             </div>
             { story.clone() }
-            <details>
-                <summary>{ phrase!("share.how_opens").text() }</summary>
-                if *in_lesson { { link_target(sharing, send) } }
-                if !sharing.of_lesson() {
-                    <fieldset>
-                        <legend>{ phrase!("share.opens").text() }</legend>
-                        { for sharing.choices().into_iter().map(|choice| switch(choice, send)) }
-                    </fieldset>
-                }
-                { digest(sharing) }
-            </details>
+            <details open={long}><summary>{ phrase!("handout.title").text() }</summary>{ one_file.clone() }</details>
+            { opening_choices(sharing, *in_lesson, send) }
             <details>
                 <summary>{ phrase!("share.embed_page").text() }</summary>
                 <p>{ phrase!("share.offline").text() }</p>
@@ -113,8 +128,28 @@ fn Share(props: &Props) -> Html {
                 { snippet(sharing, page, send) }
                 <div class="row">{ copy_button(phrase!("share.copy_snippet").text(), ShareAction::CopySnippet, false) }</div>
             </details>
-            <details open={sharing.is_assignment()}><summary>{ phrase!("share.make_assignment").text() }</summary>{ assignment(sharing, send) }</details>
+            { locks }
         </div>
+    }
+}
+
+/// Renders the choices of what a link or a file opens, and how. Only a site can be embedded.
+fn opening_choices(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
+    let has_site = site::address().is_some();
+    let choices =
+        sharing.choices().into_iter().filter(|(option, ..)| has_site || *option != LinkOption::Embed);
+    html! {
+        <details>
+            <summary>{ phrase!("share.how_opens").text() }</summary>
+            if in_lesson { { link_target(sharing, send) } }
+            if !sharing.of_lesson() {
+                <fieldset>
+                    <legend>{ phrase!("share.opens").text() }</legend>
+                    { for choices.map(|choice| switch(choice, send)) }
+                </fieldset>
+            }
+            { digest(sharing) }
+        </details>
     }
 }
 

@@ -1,6 +1,7 @@
-//! *Share*: links, embeds and assignments.
+//! *Share*: links, embeds, assignments, and what the one file holds.
 
 pub mod assignment;
 pub mod dialog;
 pub mod embed;
+pub mod handout;
 pub mod state;

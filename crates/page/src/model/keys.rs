@@ -294,6 +294,7 @@ pub const ACTIONS: &[NamedAction] = &[
     action(Screen, phrase!("message.new_run_of"), &[], Action::Show(Dialog::NewRun)),
     action(Screen, phrase!("message.export_run"), &[], Action::Runs(RunsAction::Export)),
     action(Screen, phrase!("message.save_figures"), &[], Action::Download(DownloadAction::Figures)),
+    action(Screen, phrase!("offline.title"), &[], Action::Show(Dialog::Offline)),
     action(Screen, phrase!("message.about"), &[], Action::Show(Dialog::About)),
     action(Screen, phrase!("message.save_view"), &[], Action::Show(Dialog::Picture)),
     action(Screen, phrase!("message.export_history"), &[], Action::Runs(RunsAction::ExportHistory)),

@@ -1,10 +1,10 @@
 //! The four kinds of messages that change the model, and the side effects that it requests.
 
 use crate::features::lessons::effects::LessonEffect;
-use crate::features::one_file::Contents;
 use crate::features::pictures::state::{Format, View};
 use crate::features::real_servers::state::LiveReport;
 use crate::features::rules::worker::SearchRequest;
+use crate::features::share::handout::Handout;
 use crate::model::action::Action;
 use crate::model::input::Input;
 use crate::model::reply::{Reply, Ticket};
@@ -103,7 +103,7 @@ pub enum Effect {
     /// Download a text file.
     Download { name: String, text: String },
     /// Download the whole page as one HTML file.
-    SaveOneFile(Contents),
+    SaveOneFile(Handout),
     /// Download a view as a picture.
     SavePicture(View, Format),
     /// A side effect of a lesson.

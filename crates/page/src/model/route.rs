@@ -29,7 +29,7 @@ pub struct Route {
 /// What an address opens.
 #[derive(Debug, PartialEq)]
 pub enum Target {
-    /// Nothing that the model opens: an anchor in the page, the gallery of marks, or a message log.
+    /// Nothing that the model opens: an anchor in the page, the gallery of marks, a message log, or the run in a file.
     Elsewhere,
     /// Nothing that this version knows.
     Unknown,
@@ -103,7 +103,7 @@ fn parse_named(text: &str, parameters: &Parameters) -> Option<Target> {
     let (name, value) = parameters.first();
     let word = trim_to_word(value);
     Some(match name {
-        "play" | "marks" | "log" => Target::Elsewhere,
+        "play" | "marks" | "log" | "attached" => Target::Elsewhere,
         "live" if word.is_empty() => Target::Live,
         "lessons" if word.is_empty() => Target::LessonList,
         "daily" if word.is_empty() => Target::DailyChallenge,

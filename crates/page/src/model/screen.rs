@@ -132,6 +132,8 @@ pub enum Dialog {
     /// Saves a view as a picture.
     Picture,
     About,
+    /// The menu, which says whether the page works without a network.
+    Offline,
     Branches,
     /// Compares two runs.
     Comparison,
@@ -187,7 +189,7 @@ impl Screen {
             Dialog::Runs => Some(Overlay::Library(LibraryTab::Runs)),
             Dialog::Share | Dialog::Picture => Some(Overlay::Share),
             Dialog::Palette | Dialog::Keys => Some(Overlay::Search),
-            Dialog::Menu | Dialog::Preferences | Dialog::About => Some(Overlay::Menu),
+            Dialog::Menu | Dialog::Preferences | Dialog::About | Dialog::Offline => Some(Overlay::Menu),
             Dialog::Comparison => Some(Overlay::Comparison),
             Dialog::NewRun | Dialog::Branches | Dialog::Health => None,
         }

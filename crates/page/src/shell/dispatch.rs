@@ -32,6 +32,7 @@ use crate::features::script;
 use crate::features::search::action::PaletteAction;
 use crate::features::search::{self as palette, ChosenAction};
 use crate::features::share::assignment;
+use crate::features::share::handout::Handout;
 use crate::features::share::state::ShareAction;
 use crate::features::stage::{self, repair};
 use crate::features::story::action::StoryAction;
@@ -296,7 +297,7 @@ fn update_page(model: &mut Model, action: PageAction) {
         PageAction::SaveOneFile => {
             // The menu would cover the progress.
             model.place.screen.dialog = None;
-            effects.push(Effect::SaveOneFile(Default::default()));
+            effects.push(Effect::SaveOneFile(Handout::of_page(model.services.drafts.clone())));
         }
         PageAction::Present => settings::toggle_presenting(model),
         PageAction::Blank => model.place.screen.is_blank ^= true,

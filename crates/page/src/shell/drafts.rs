@@ -34,14 +34,19 @@ pub fn close(model: &mut Model) {
     reload(model);
 }
 
-/// Opens a lesson that was handed out, at `step` if there is one.
+/// Opens a lesson that was handed out, at `step` if there is one. Its author is shown its faults.
 ///
 /// # Errors
 /// If it is too large.
-pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<(), &'static str> {
+pub fn receive(
+    model: &mut Model,
+    texts: Files,
+    step: Option<Link>,
+    is_from_author: bool,
+) -> Result<(), &'static str> {
     if model.services.drafts.as_ref().is_none_or(|drafts| !drafts.has_received(&texts)) {
         let check = Effect::Judge(json!([texts, {}]).to_string());
-        let received = LessonPreview::of_received(texts)?;
+        let received = LessonPreview::of_received(texts, is_from_author)?;
         model.go(Move::Home);
         model.visit.unload_lessons();
         model.effects.extend([Effect::CloseDrafts, check]);
@@ -93,14 +98,14 @@ pub(crate) fn show_preview(model: &mut Model, report: Option<&str>) {
             model.place.screen.notice = Some(Notice { text, offer: None });
         }
         Verdict::Unchecked => {}
-        Verdict::Rendered(only_lesson) => {
-            let only_lesson = only_lesson.filter(|_| model.visit.is_waiting_for(LateWork::Drafts));
+        Verdict::Rendered(only_item) => {
+            let only_item = only_item.filter(|_| model.visit.is_waiting_for(LateWork::Drafts));
             reload(model);
             let open = model.page().lesson().map(|lesson| lesson.link());
             let is_closed =
-                |id: &String| open.is_none_or(|open| open.file != *id && open.to_challenge().is_none());
-            if let Some(id) = only_lesson.filter(is_closed) {
-                lessons::open(model, Link::lesson(&id, None), None);
+                |link: &Link| open.is_none_or(|open| open.file != link.file && open.to_challenge().is_none());
+            if let Some(link) = only_item.filter(is_closed) {
+                lessons::open(model, link, None);
             }
         }
     }

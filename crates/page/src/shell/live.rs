@@ -21,6 +21,9 @@ pub fn open(model: &mut Model) {
     if !model.surface.offers_detours() {
         return warn(&mut model.place, phrase!("live.embedded_page").text().into());
     }
+    if model.services.is_one_file {
+        return warn(&mut model.place, phrase!("link.no_servers").text().into());
+    }
     drafts::close(model);
     let is_open = matches!(model.activity(), Activity::Connecting | Activity::Run(_, Role::Live));
     if !is_open && !model.open(Activity::Connecting) {

@@ -116,7 +116,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         }
         Target::Lesson { link, homework } => shell::lessons::open(model, link, Some(homework)),
         Target::Plan { plan, step } => shell::lecture::go(model, playing::find_in_plan(plan?, step)),
-        Target::OwnLesson { files, step } => drafts::receive(model, files?, step)?,
+        Target::OwnLesson { files, step } => drafts::receive(model, files?, step, false)?,
         Target::Lecture(parcel) => {
             model.place.lecture.receive(parcel?);
             settings::open_library(model, LibraryTab::Runs);
@@ -130,9 +130,9 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
     Ok(())
 }
 
-/// Opens a lesson that was handed out as a file.
+/// Opens the Markdown file of a lesson or a challenge.
 pub(crate) fn open_own_lesson(model: &mut Model, files: Files) {
-    if let Err(why) = drafts::receive(model, files, None) {
+    if let Err(why) = drafts::receive(model, files, None, true) {
         show_error(&mut model.place.screen, why.into());
     }
 }

@@ -1,5 +1,7 @@
 //! Homework in the page: the form that makes its link, and the code that a student hands in.
 
+use std::rc::Rc;
+
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -7,9 +9,10 @@ use crate::lesson::hand_in::MAX_IDENTITY_CHARS;
 use crate::lesson::homework::Item;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::lessons::draw_random_number;
-use crate::ui::browser::{clipboard, shared_url};
+use crate::ui::browser::{clipboard, site};
 use crate::ui::state::features::lessons::course::Course;
 use crate::ui::state::features::lessons::data::IndexEntry;
+use crate::ui::state::features::lessons::drafts::LessonPreview;
 use crate::ui::state::features::lessons::homework::{
     Status, count_solved, find_place, get_identity, list_statuses, make_hand_in,
 };
@@ -17,10 +20,11 @@ use crate::ui::state::features::lessons::link::{Homework, MAX_LABEL_CHARS};
 use crate::ui::state::features::lessons::state::{HandInAction, LessonAction};
 use crate::ui::state::features::share::assignment::append_locks;
 use crate::ui::state::features::share::dialog::describe_copy;
+use crate::ui::state::features::share::handout::Handout;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button;
-use crate::ui::view::lessons::{Props, list, students};
+use crate::ui::view::lessons::{Props, homework_files, list, students};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -32,11 +36,12 @@ pub(super) struct FormProps {
     pub lessons: Vec<IndexEntry>,
     pub challenges: Vec<IndexEntry>,
     pub is_open: bool,
+    pub drafts: Option<Rc<LessonPreview>>,
 }
 
 /// Draws a checkbox for each lesson and challenge, and the link that leads through the chosen ones.
 #[component]
-pub(super) fn HomeworkForm(FormProps { lessons, challenges, is_open }: &FormProps) -> Html {
+pub(super) fn HomeworkForm(FormProps { lessons, challenges, is_open, drafts }: &FormProps) -> Html {
     let chosen = use_state(Vec::<Item>::new);
     let locks = use_state(|| LOCKS.into_iter().fold(Locks::default(), Locks::with));
     let lock_boxes = LOCKS.map(|lock| {
@@ -50,23 +55,33 @@ pub(super) fn HomeworkForm(FormProps { lessons, challenges, is_open }: &FormProp
     let oninput =
         move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
     let homework = Homework { items: (*chosen).clone(), label: (*label).clone() };
-    let link = shared_url() + &append_locks(&homework.fragment(), *locks);
+    // A link can't name drafts, which are only in this browser.
+    let link = site::shared_url()
+        .filter(|_| drafts.is_none())
+        .map(|page| page + &append_locks(&homework.fragment(), *locks));
     html! {
         <details class="homework-form" open={*is_open}>
             <summary class="btn">{ phrase!("homework.set").text() }</summary>
             <p>{ phrase!("homework.choose").text() }</p>
-            <p>
-                { with_gap(phrase!("homework.public").text()) }
-                <a href="lessons/teaching.html#challenges-of-your-own" target="_blank" rel="noopener">{ phrase!("homework.own").text() }</a>
-            </p>
+            if drafts.is_none() {
+                <p>
+                    { with_gap(phrase!("homework.public").text()) }
+                    if let Some(href) = site::plain_page("teaching.html#challenges-of-your-own") {
+                        <a {href} target="_blank" rel="noopener">{ phrase!("homework.own").text() }</a>
+                    }
+                </p>
+            }
             { draw_boxes(phrase!("course.lessons").text(), lessons, Item::Lesson, &chosen) }
             { draw_boxes(phrase!("course.challenges").text(), challenges, Item::Challenge, &chosen) }
             <p class="row">{ for lock_boxes }</p>
             <label class="identity">{ phrase!("homework.ask").text() }
-                <input type="text" maxlength={MAX_LABEL_CHARS.to_string()} placeholder={phrase!("homework.name").text()} value={homework.label} {oninput} />
+                <input type="text" maxlength={MAX_LABEL_CHARS.to_string()} placeholder={phrase!("homework.name").text()} value={homework.label.clone()} {oninput} />
             </label>
             if !chosen.is_empty() {
-                <CopyField label={phrase!("homework.link").text()} button={phrase!("share.copy_link").text()} text={link} />
+                { homework_files::view(Handout::of_homework(&homework.fragment(), *locks, drafts.clone())) }
+                if let Some(text) = link {
+                    <CopyField label={phrase!("homework.link").text()} button={phrase!("share.copy_link").text()} {text} />
+                }
             }
         </details>
     }

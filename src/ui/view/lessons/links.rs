@@ -12,7 +12,8 @@ pub fn handle_click(event: &MouseEvent, send: &Callback<Msg>) {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let link = element.and_then(|element| element.closest("a").ok().flatten());
     let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else { return };
-    let to = link.get_attribute("href").unwrap_or_default();
+    let missing_page = link.get_attribute("data-page");
+    let to = missing_page.clone().or_else(|| link.get_attribute("href")).unwrap_or_default();
     if to.starts_with("https://") || to.starts_with("#scenario=") {
         link.set_target("_blank");
         link.set_rel("noopener");
@@ -26,7 +27,7 @@ pub fn handle_click(event: &MouseEvent, send: &Callback<Msg>) {
     let word =
         |list: &&'static str| Some((*list, to.strip_prefix(&format!("lessons/{list}.html#"))?.to_string()));
     let is_plain = !event.ctrl_key() && !event.meta_key() && !event.shift_key();
-    if let Some((list, name)) = lists.iter().find_map(word).filter(|_| is_plain) {
+    if let Some((list, name)) = lists.iter().find_map(word).filter(|_| is_plain || missing_page.is_some()) {
         event.prevent_default();
         send.emit(LessonAction::Explain(list, name).into());
     }

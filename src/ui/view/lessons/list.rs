@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::lesson::homework::Item;
+use crate::ui::browser::site;
 use crate::ui::state::features::lecture::plan::{FIRST_LESSON, PLANS};
 use crate::ui::state::features::lecture::state::LectureAction;
 use crate::ui::state::features::lessons::course::Course;
@@ -47,7 +48,7 @@ pub(crate) fn lessons(index: &Index, page: &Page, send: &Callback<Msg>) -> Html 
             <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &page.visitor.course)) }</ol>
             { students::view(&page.visitor.course, send) }
             { backup::view(&page.screen.backup_status, send) }
-            <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>
+            if let Some(href) = site::plain_page("index.html") { <p><a {href}>{ phrase!("course.lessons_plain").text() }</a></p> }
         </>
     }
 }
@@ -68,12 +69,11 @@ pub(crate) fn teaching(index: &Index, page: &Page, send: &Callback<Msg>) -> Html
         <>
             <p class="row">
                 { button(send, "", phrase!("course.check_result").text(), MarksAction::Show(None)) }
-                if has_plans(index) { <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a> }
+                if let Some(href) = site::plain_page("teaching.html").filter(|_| has_plans(index)) { <a {href}>{ phrase!("course.what_say").text() }</a> }
             </p>
             { for PLANS.iter().filter(|_| has_plans(index)).map(|(minutes, _)| plan(*minutes, send)) }
-            // A link can't name the challenges of a draft, which are only in this browser.
-            if !page.visitor.course.has_drafts() { <HomeworkForm lessons={index.lessons.clone()} challenges={index.challenges.clone()} is_open={page.screen.shows_homework_form} /> }
-            { drafts::open_folder_section() }
+            <HomeworkForm lessons={index.lessons.clone()} challenges={index.challenges.clone()} is_open={page.screen.shows_homework_form} drafts={page.services.drafts.clone()} />
+            { drafts::open_folder_section(page) }
         </>
     }
 }

@@ -9,6 +9,7 @@ use crate::lesson::means::{needs_action_buttons, parse_lines, strip_expectations
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, print_span};
 use crate::sim::statement::Statement;
+use crate::ui::browser::site;
 use crate::ui::state::features::commands::action::FieldAction;
 use crate::ui::state::features::lessons::controls::label_delivery;
 use crate::ui::state::features::lessons::link::Link;
@@ -218,7 +219,7 @@ fn result_code(code: &str, Props { lesson_state, send, .. }: &Props) -> Html {
             <label class="code-of">{ phrase!("task.result_code").text() }<textarea readonly=true rows="3" value={code.to_owned()} /></label>
             <p class="row">
                 { button(send, "", phrase!("task.copy_code").text(), LessonAction::CopyCode) }
-                { button(send, "", phrase!("task.copy_link").text(), LessonAction::CopyResultLink) }
+                if site::address().is_some() { { button(send, "", phrase!("task.copy_link").text(), LessonAction::CopyResultLink) } }
                 <span role="status">{ lesson_state.at().copy_status.unwrap_or_default() }</span>
             </p>
         }

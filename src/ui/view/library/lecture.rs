@@ -6,13 +6,14 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
-use crate::ui::browser::lectures;
 use crate::ui::browser::storage::Local;
+use crate::ui::browser::{lectures, site};
 use crate::ui::state::features::lecture::item::{Item, Subject};
 use crate::ui::state::features::lecture::state::LectureAction;
 use crate::ui::state::features::lecture::{items, link, playing};
 use crate::ui::state::features::runs::state::show_name;
 use crate::ui::state::features::runs::storage::load_latest;
+use crate::ui::state::features::share::handout::{Audience, Handout, Opening};
 use crate::ui::state::features::story::action::StoryAction;
 use crate::ui::state::features::story::notes;
 use crate::ui::state::model::action::Action;
@@ -21,6 +22,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::handout;
 use crate::ui::view::runs::import_button;
 use crate::words::language::{Phrase, phrase};
 
@@ -51,9 +53,10 @@ pub(super) fn view(title: Phrase, page: &Page, send: &Callback<Msg>) -> Html {
             if !page.visitor.lecture.items().is_empty() {
                 <div class="row">
                     { button("btn primary", phrase!("playlist.present").text(), LectureAction::Present(0).into(), send) }
-                    <button class="btn" onclick={carry(lectures::copy_link)}>{ phrase!("playlist.copy_link").text() }</button>
+                    if site::address().is_some() { <button class="btn" onclick={carry(lectures::copy_link)}>{ phrase!("playlist.copy_link").text() }</button> }
                     <button class="btn" onclick={carry(lectures::save_file)}>{ phrase!("playlist.save_file").text() }</button>
                 </div>
+                { save_buttons(page) }
             }
             <p role="status">if page.lecture.received().is_none() { { page.lecture.status() } }</p>
             if undoes_replacement == Some(true) { <div class="row">{ undo(phrase!("lecture.replace.undo")) }</div> }
@@ -66,6 +69,28 @@ pub(super) fn view(title: Phrase, page: &Page, send: &Callback<Msg>) -> Html {
             </div>
         </section>
     }
+}
+
+/// Draws the buttons that save the lecture in the one file. Students get its items without their notes.
+fn save_buttons(page: &Page) -> Html {
+    let items = page.visitor.lecture.items().to_vec();
+    let unsaved = page.services.pending.runs.clone();
+    let has_paper_words = page.visitor.wants_paper_words;
+    let drafts = page.services.drafts.clone();
+    let describe = move |audience| {
+        let mut items = items.clone();
+        if audience == Audience::Students {
+            items.iter_mut().for_each(|item| item.note.clear());
+        }
+        let fragment = link::encode(&|name| load_latest(&Local, &unsaved, name), &items, has_paper_words)?;
+        Ok(Handout::new(
+            phrase!("playlist.title").text(),
+            Opening::Address(fragment),
+            audience,
+            drafts.clone(),
+        ))
+    };
+    handout::for_each_audience(phrase!("handout.lecture"), describe)
 }
 
 /// Draws the buttons that resume the lecture that was left, and that open a lecture's file.

@@ -18,6 +18,7 @@ mod first_visit;
 mod frame;
 mod free_play;
 mod gestures;
+mod handout;
 mod history;
 mod hostile;
 mod inside;

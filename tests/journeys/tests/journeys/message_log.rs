@@ -12,7 +12,7 @@ const DROP_FILE: &str = "const [name, text, times] = arguments;
 const COUNT_JUDGE_FILES: &str = "return performance.getEntriesByType('resource').filter(entry => /message[-_]log[^/]*$/.test(entry.name)).length";
 
 /// A leader with one entry, which the server `<b>` confirms.
-const CLEAN: &str = r#"=== RUN TestSomething
+pub(super) const CLEAN: &str = r#"=== RUN TestSomething
 {"at":0,"event":"run","format":1}
 {"at":1,"event":"start","server":"a"}
 {"at":2,"event":"start","server":"<b>"}

@@ -11,7 +11,7 @@ use url::Url;
 const MAX_BYTES: usize = 5_500_000;
 
 /// Keeps the next download from starting, and puts its name and text into `window.saved`.
-const CATCH_DOWNLOAD: &str = "window.saved = null;
+pub(super) const CATCH_DOWNLOAD: &str = "window.saved = null;
     const create = URL.createObjectURL;
     let last;
     URL.createObjectURL = blob => create(last = blob);
@@ -31,11 +31,11 @@ const FREEZES_FOR_PRINT: &str = "(() => {
     return during !== before;
 })()";
 
-async fn wait_until_whole(page: &Page) {
+pub(super) async fn wait_until_whole(page: &Page) {
     page.wait_until("'whole' in document.documentElement.dataset").await;
 }
 
-async fn wait_for_download(page: &Page) -> (String, String) {
+pub(super) async fn wait_for_download(page: &Page) -> (String, String) {
     page.wait_until("window.saved").await;
     page.eval("return window.saved", vec![]).await
 }
@@ -48,7 +48,7 @@ async fn press_save(page: &Page) {
 }
 
 /// Saves the plain file from the menu, and returns its text.
-async fn save_from_menu(page: &Page) -> String {
+pub(super) async fn save_from_menu(page: &Page) -> String {
     press_save(page).await;
     let (name, html) = wait_for_download(page).await;
     assert_eq!(name, "raftarium.html");
@@ -62,22 +62,22 @@ async fn pack(page: &Page, contents: Value) -> String {
 }
 
 /// Writes a file, and returns its address.
-fn write(path: &Path, html: &str) -> String {
+pub(super) fn write(path: &Path, html: &str) -> String {
     std::fs::write(path, html).expect("the file can be written");
     Url::from_file_path(path).expect("the path is absolute").into()
 }
 
-async fn open(page: &Page, address: &str) {
+pub(super) async fn open(page: &Page, address: &str) {
     page.navigate("about:blank").await;
     page.navigate(address).await;
     wait_until_whole(page).await;
 }
 
-async fn go_to(page: &Page, fragment: &str) {
+pub(super) async fn go_to(page: &Page, fragment: &str) {
     page.eval::<()>("location.hash = arguments[0]", vec![json!(fragment)]).await;
 }
 
-async fn wait_for_crash(page: &Page) {
+pub(super) async fn wait_for_crash(page: &Page) {
     page.wait_until("document.querySelector('[data-server=S4][data-state=crashed]')").await;
 }
 

@@ -29,6 +29,8 @@ pub struct LessonPreview {
     pub(super) received_link: Option<String>,
     /// That fragment with the notes, which a reload opens.
     pub(super) whole_link: String,
+    /// Whether the texts were opened from a folder or a Markdown file, and so most likely by their author.
+    pub(super) is_from_author: bool,
 }
 
 /// What the worker has made of the drafts.
@@ -37,8 +39,8 @@ pub(crate) enum Verdict {
     Refused(String),
     /// The worker has failed.
     Unchecked,
-    /// Their files are ready. The first time, this has the id of their lesson if there is only one.
-    Rendered(Option<String>),
+    /// Their files are ready. The first time, this has the link to their lesson or challenge if there is only one.
+    Rendered(Option<Link>),
 }
 
 impl LessonPreview {
@@ -51,12 +53,12 @@ impl LessonPreview {
     ///
     /// # Errors
     /// If it is too large.
-    pub(crate) fn of_received(texts: Files) -> Result<LessonPreview, &'static str> {
+    pub(crate) fn of_received(texts: Files, is_from_author: bool) -> Result<LessonPreview, &'static str> {
         let whole_link = parcel::encode(&texts)?;
         // A teacher may give students the address that the browser shows.
         let without_notes = hand_out::prepare(&texts, Included { notes: false, ..Included::ALL });
         let received_link = Some(parcel::encode(&without_notes)?);
-        Ok(LessonPreview { texts, received_link, whole_link, ..LessonPreview::default() })
+        Ok(LessonPreview { texts, received_link, whole_link, is_from_author, ..LessonPreview::default() })
     }
 
     pub(crate) fn has_received(&self, texts: &Files) -> bool {
@@ -68,12 +70,13 @@ impl LessonPreview {
         let value: Value = serde_json::from_str(report).unwrap_or_default();
         self.name = value["name"].as_str().unwrap_or("lessons").to_string();
         self.received_link = None;
+        self.is_from_author = true;
         self.error = match value["damaged"].as_str().zip(value["line"].as_u64()) {
             Some((path, line)) => Some(phrase!("open.not_utf8", name = path, n = line).to_string()),
             None => value["error"].as_str().map(String::from),
         };
-        self.texts = Files::deserialize(&value["texts"]).ok()?;
-        Some(json!([value["texts"], value["lent"]]).to_string())
+        self.texts = parcel::place_challenges(Files::deserialize(&value["texts"]).ok()?);
+        Some(json!([self.texts, value["lent"]]).to_string())
     }
 
     /// Takes the worker's report, which is `None` if the worker has failed.
@@ -103,13 +106,29 @@ impl LessonPreview {
                 .filter(|list| !self.texts.contains_key(&format!("{list}.md")));
             lacking.for_each(|list| drop(self.files.remove(&format!("{list}.json"))));
         }
-        Verdict::Rendered(self.find_only_lesson().filter(|_| is_first))
+        Verdict::Rendered(self.find_only_item().filter(|_| is_first))
     }
 
-    /// Returns the lesson's id if the index lists exactly one.
-    fn find_only_lesson(&self) -> Option<String> {
-        let mut lessons = data::index(self.file("index")?).ok()?.lessons;
-        lessons.pop().filter(|_| lessons.is_empty()).map(|lesson| lesson.id)
+    /// Returns the link to the only lesson, or without any lesson to the only challenge.
+    fn find_only_item(&self) -> Option<Link> {
+        let index = data::index(self.file("index")?).ok()?;
+        match (&index.lessons[..], &index.challenges[..]) {
+            ([lesson], _) => Some(Link::lesson(&lesson.id, None)),
+            ([], [challenge]) => Some(Link::challenge(&challenge.id)),
+            _ => None,
+        }
+    }
+
+    /// Returns the rendered files, or says why they aren't ready for a class.
+    pub(crate) fn files_to_hand_out(&self) -> Result<&Files, String> {
+        if let Some((file, line, _)) = self.faults.first().filter(|_| self.is_from_author) {
+            return Err(phrase!("handout.faults", name = file.as_str(), n = *line).to_string());
+        }
+        match &self.error {
+            Some(why) => Err(phrase!("course.unreadable", why = why.as_str()).to_string()),
+            None if self.files.is_empty() => Err(phrase!("handout.unchecked").to_string()),
+            None => Ok(&self.files),
+        }
     }
 
     /// Returns the link that holds a lesson or a challenge, or why there is none, and what `included` could add to it.
@@ -131,6 +150,10 @@ impl LessonPreview {
             parcel::encode(&prepared).map(|fragment| link.append_to(&fragment)),
             Included::found_in(&texts),
         ))
+    }
+
+    pub fn is_from_author(&self) -> bool {
+        self.is_from_author
     }
 
     pub fn name(&self) -> &str {

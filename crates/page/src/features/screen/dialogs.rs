@@ -23,6 +23,7 @@ pub(crate) fn open(activity: &Activity, cx: &mut Context, dialog: Dialog) {
         | Dialog::Palette
         | Dialog::Picture
         | Dialog::About
+        | Dialog::Offline
         | Dialog::Comparison
         | Dialog::Share
         | Dialog::Menu => {}

@@ -4,7 +4,8 @@ use crate::features::inspector::highlight;
 use crate::features::lessons;
 use crate::features::runs::saved_run;
 use crate::features::share::assignment;
-use crate::features::share::embed::SIZES;
+use crate::features::share::embed::{SIZES, without_embed_option};
+use crate::features::share::handout::Opening;
 use crate::features::share::state::{ShareAction, Sharing};
 use crate::features::story::notes;
 use crate::model::msg::Effect;
@@ -49,6 +50,22 @@ pub(crate) fn update(sharing: &mut Sharing, page: &Page, action: ShareAction) ->
     }
     update_link(sharing, page);
     None
+}
+
+/// Returns the title of the one file that holds what is shared, and what it opens on. `query` asks for the view.
+pub fn describe_file(page: &Page, query: &str) -> (String, Opening) {
+    let sharing = &page.screen.sharing;
+    let lesson = page.lesson().filter(|_| sharing.of_lesson);
+    let challenge_title = lesson.and_then(|open| open.sheet()).map(|sheet| sheet.challenge.title.as_str());
+    let lesson_title = lesson.and_then(|open| open.lesson()).map(|lesson| lesson.title.as_str());
+    let title = lesson_title.or(challenge_title).or(page.run_name()).unwrap_or("Raftarium");
+    let opening = match page.run().filter(|_| sharing.refusal.is_some() && !sharing.of_lesson) {
+        Some(run) => {
+            Opening::Run { name: run.name.clone(), text: capture_shared_run(sharing, run).to_file() }
+        }
+        None => Opening::Address(format!("{query}{}", sharing.file_fragment)),
+    };
+    (title.into(), opening)
 }
 
 /// Says whether a text was copied, or else what to do.
@@ -103,6 +120,11 @@ fn update_link(sharing: &mut Sharing, page: &Page) {
         }
         (_, None) => {}
     }
+    sharing.file_fragment = match page.lesson().filter(|_| own.is_some()) {
+        Some(lesson) => assignment::append_locks(&lesson.link().fragment(), sharing.options.locks),
+        // An embed leads to the whole page by the site's address, which a file lacks.
+        None => without_embed_option(&sharing.fragment),
+    };
     sharing.refusal = own.map_or_else(|| check_size(&sharing.fragment).err(), Result::err);
     sharing.digest = page.with_run().filter(|_| !sharing.of_lesson).map(|page| digest(sharing, page.run));
     sharing.status.clear();

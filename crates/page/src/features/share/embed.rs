@@ -69,7 +69,7 @@ pub fn element_snippet(page: &str, fragment: &str) -> String {
 }
 
 /// Returns a URL without its query and fragment.
-pub(crate) fn base_url(address: &str) -> &str {
+pub fn base_url(address: &str) -> &str {
     address.split(['?', '#']).next().unwrap_or_default()
 }
 

@@ -12,6 +12,8 @@ use crate::words::language::phrase;
 pub struct Sharing {
     /// The fragment of the address.
     pub(super) fragment: String,
+    /// The fragment on which the one file opens. It only names a lesson of one's own, because the file has that lesson.
+    pub(super) file_fragment: String,
     /// Why there can be no link, or `None` if there is one.
     pub(super) refusal: Option<&'static str>,
     /// How the linked page opens.

@@ -6,6 +6,7 @@ mod classroom;
 mod controls;
 mod counting;
 mod dead_ends;
+mod handout;
 mod homework;
 mod leaving;
 pub(crate) mod navigation;

@@ -68,6 +68,10 @@ fn main() {
         show_refused_entries(&page).await;
         save_screenshot(&page, "inside").await;
 
+        open_fresh_page(&page, &SCREENS[0]).await;
+        show_homework_form(&page).await;
+        save_screenshot(&page, "homework").await;
+
         open_fresh_page(&page, &LECTURE_SCREEN).await;
         film_election(&page).await;
     });
@@ -151,6 +155,17 @@ async fn show_refused_entries(page: &Page) {
     page.select("S2").await;
     page.click_button("Details").await;
     page.wait_for_text("no: refuse").await;
+}
+
+/// Shows *Set homework* with two challenges, scrolled to the buttons that save it.
+async fn show_homework_form(page: &Page) {
+    let _: Value = page.eval("location.hash = '#lessons'", vec![]).await;
+    page.click_button("Teaching").await;
+    page.click_element(".homework-form summary").await;
+    for challenge in ["make-logs-differ", "break-the-restriction"] {
+        page.click_element(&format!(".homework-form [value={challenge}]")).await;
+    }
+    let _: Value = page.eval("document.querySelector('.copy-field').scrollIntoView(false)", vec![]).await;
 }
 
 async fn save_screenshot(page: &Page, name: &str) {

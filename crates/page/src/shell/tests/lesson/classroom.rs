@@ -25,7 +25,7 @@ const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n
     ```show\ncluster 3\n```\n## Second\n```challenge\n/../../kv/x\n```\n";
 
 /// Sends a message, and does what the page asks of the worker and the server. Returns the other side effects.
-fn send(model: &mut Model, msg: impl Into<Msg>) -> Vec<Effect> {
+pub(super) fn send(model: &mut Model, msg: impl Into<Msg>) -> Vec<Effect> {
     update(model, msg);
     let mut all = Vec::new();
     for effect in std::mem::take(&mut model.effects) {
