@@ -22,6 +22,7 @@ pub mod notes;
 pub(crate) mod one_file;
 pub mod picker;
 pub mod picture;
+pub(crate) mod platform;
 pub(crate) mod presentation;
 pub(crate) mod printing;
 pub(crate) mod releases;
@@ -186,6 +187,9 @@ pub(crate) fn send_out(outgoing: Outgoing) {
     outgoing.announcements.into_iter().for_each(announcer::add_answer);
     outgoing.history_changes.into_iter().for_each(address::change_history);
     outgoing.article_events.iter().for_each(|event| article::post(event));
+    if !outgoing.platform_commits.is_empty() {
+        platform::send(&outgoing.platform_commits);
+    }
     if outgoing.has_written_example {
         storage::set(EXAMPLE_KEY, "true");
     }

@@ -170,6 +170,7 @@ impl Component for App {
             listeners.extend(browser::article::listen(&send));
         } else {
             listeners.extend(browser::listen_to_other_tabs(&send));
+            listeners.extend(browser::platform::listen(&send));
         }
         let mut app = App {
             ring: model.page().run().map(|run| RingFrame::of(&run.timeline, model.page().surface.revision)),

@@ -48,6 +48,7 @@ pub mod notice;
 pub mod overview;
 pub mod pictures;
 mod placed;
+mod platform;
 pub(crate) mod pointed;
 pub mod preferences;
 pub(crate) mod puzzles;

@@ -19,6 +19,7 @@ pub mod lessons;
 pub mod log_editor;
 pub mod one_file;
 pub mod pictures;
+pub mod platform;
 pub mod puzzles;
 pub mod reads;
 pub mod real_servers;

@@ -71,6 +71,7 @@ fn media_type(name: &str) -> &'static str {
         Some("json") => "application/json",
         Some("svg") => "image/svg+xml",
         Some("txt") => "text/plain",
+        Some("zip") => "application/zip",
         _ => "application/octet-stream",
     }
 }

@@ -43,6 +43,7 @@ use crate::ui::state::features::lessons::place::AnswerState;
 use crate::ui::state::features::lessons::slide::list_summary;
 use crate::ui::state::features::lessons::state::{LessonAction, LessonState};
 use crate::ui::state::features::lessons::{show, steps};
+use crate::ui::state::features::platform::state::Standing;
 use crate::ui::state::features::slide::is_open as is_slide;
 use crate::ui::state::features::slide::name_rules_off;
 use crate::ui::state::model::action::{Action, ToolAction};
@@ -71,6 +72,8 @@ pub struct Props {
     pub showing: bool,
     /// What an assignment has locked.
     pub locks: Locks,
+    /// Whether a learning platform has the score; `None` outside a package's homework.
+    pub standing: Option<Standing>,
     /// The console's input and output.
     pub send: Callback<Msg>,
 }
@@ -81,7 +84,7 @@ impl PartialEq for Props {
             && Rc::ptr_eq(&self.course, &other.course)
             && self.aside == other.aside
             && self.drafts == other.drafts
-            && (self.showing, self.locks) == (other.showing, other.locks)
+            && (self.showing, self.locks, self.standing) == (other.showing, other.locks, other.standing)
     }
 }
 
@@ -89,6 +92,7 @@ impl PartialEq for Props {
 pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> Html {
     let Some(lesson_state) = page.lesson().cloned() else { return Html::default() };
     let lesson = Props {
+        standing: page.visitor.platform.find_standing(lesson_state.homework()),
         lesson_state,
         course: page.visitor.course.clone(),
         aside: page.screen.aside.clone(),

@@ -92,6 +92,12 @@ impl HandIn {
         if bytes.len() > packed.len() * MAX_EXPANSION { compress_to_vec(&bytes, 0) } else { packed }
     }
 
+    /// Reads exactly what [`HandIn::print`] has written; `None` for any other text.
+    pub fn parse(text: &str) -> Option<HandIn> {
+        let letters = text.strip_prefix(BEGIN)?.strip_suffix(END)?.as_bytes();
+        HandIn::read(&letters[..letters.len().checked_sub(TAG_LETTERS)?]).ok()
+    }
+
     /// Decodes the letters between the begin marker and the tag.
     pub(super) fn read(letters: &[u8]) -> Result<HandIn, Unreadable> {
         let damaged = || Unreadable::Damaged(read_sender(letters));

@@ -2,6 +2,7 @@
 
 use crate::features::article::state::ArticleMsg;
 use crate::features::lecture::notes_window::PresenterMsg;
+use crate::features::platform::state::PlatformMsg;
 use crate::model::activity::HistoryEntry;
 use crate::model::press::KeyPress;
 use crate::model::screen::Dialog;
@@ -71,6 +72,8 @@ pub enum Input {
     Notes(PresenterMsg),
     /// A request from the article that embeds the page.
     Article(ArticleMsg),
+    /// A message from the outer page of a learning platform's package.
+    Platform(PlatformMsg),
 }
 
 impl Input {

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::features::commands::console::state::InputHistory;
 use crate::features::lecture::state::OwnLecture;
 use crate::features::lessons::course::Course;
+use crate::features::platform::state::Platform;
 use crate::features::result_codes::state::Marking;
 use crate::features::runs::state::SavedRuns;
 use crate::model::screen::{Preferences, TextSize};
@@ -26,6 +27,7 @@ pub struct Visitor {
     pub locks: Locks,
     pub input_history: InputHistory,
     pub course: Rc<Course>,
+    pub platform: Platform,
     pub marking: Marking,
     pub saved_runs: SavedRuns,
     pub lecture: OwnLecture,

@@ -6,6 +6,7 @@ use crate::features::history::scrubbing;
 use crate::features::inspector::selection::{changes_highlights, find_by_attribute, find_in_history, select};
 use crate::features::lecture::notes_window::PresenterMsg;
 use crate::features::lessons::course::{review, students};
+use crate::features::platform;
 use crate::features::result_codes;
 use crate::features::runs::pending::Request;
 use crate::features::screen::{self, layers};
@@ -133,6 +134,11 @@ fn update(model: &mut Model, input: Input) {
             update_course(model, |model| model.with_course(|course, cx| review::begin_day(course, cx, day)))
         }
         Input::HomeworkShown(random) => model.effects.push(students::load(&model.visitor.course, random)),
+        Input::Platform(msg) => {
+            let mut state = std::mem::take(&mut model.visitor.platform);
+            model.with_course(|course, cx| platform::receive(&mut state, course, cx, msg));
+            model.visitor.platform = state;
+        }
         Input::JudgeNext => result_codes::judge_next(&mut model.visitor.marking, &model.visitor.course),
         // `receive` handles these.
         Input::PointAt(_) | Input::Hover { .. } | Input::SmallScreen(_) | Input::StorageChanged => {}

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::features::commands::transcript;
+use crate::features::platform::report::Commit;
 use crate::features::screen::preferences;
 use crate::model::activity::HistoryChange;
 use crate::model::page::ActivityRef;
@@ -15,6 +16,8 @@ pub struct Outgoing {
     pub history_changes: Vec<HistoryChange>,
     /// The messages for the article around an embed.
     pub article_events: Vec<String>,
+    /// What a learning platform should save.
+    pub platform_commits: Vec<Commit>,
     /// The answers that a screen reader should speak.
     pub announcements: Vec<String>,
     /// Whether the page has just written its example, which a later visit must not do again.
@@ -28,6 +31,7 @@ impl Model {
         let mut outgoing = Outgoing {
             history_changes: self.visit.take_history_changes(),
             article_events: self.surface.article.take_messages(),
+            platform_commits: self.visitor.platform.take_commits(&self.visitor.course),
             ..Outgoing::default()
         };
         if let Some(run) = self.place.activity.run_mut() {

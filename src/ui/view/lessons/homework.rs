@@ -18,13 +18,14 @@ use crate::ui::state::features::lessons::homework::{
 };
 use crate::ui::state::features::lessons::link::{Homework, MAX_LABEL_CHARS};
 use crate::ui::state::features::lessons::state::{HandInAction, LessonAction};
+use crate::ui::state::features::platform::state::Standing;
 use crate::ui::state::features::share::assignment::append_locks;
 use crate::ui::state::features::share::dialog::describe_copy;
 use crate::ui::state::features::share::handout::Handout;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::button;
 use crate::ui::view::lessons::{Props, homework_files, list, students};
+use crate::ui::view::{button, platform};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -120,14 +121,35 @@ fn draw_box(listed: &IndexEntry, item: &Item, chosen: &UseStateHandle<Vec<Item>>
     }
 }
 
-/// Draws the hand-in, if the open lesson or challenge is part of a homework.
+/// Draws the hand-in, if the open lesson or challenge is part of a homework. A learning platform that has the work replaces it.
 pub(super) fn hand_in(props: &Props) -> Html {
-    html! { if props.lesson_state.homework_position().is_some() { <HandIn ..props.clone() /> } }
+    let Props { lesson_state, course, standing, .. } = props;
+    let homework = lesson_state.homework();
+    html! {
+        if lesson_state.homework_position().is_some() {
+            if let Some(standing) = standing { { platform::standing(*standing, get_identity(homework, course)) } }
+            if standing.is_none_or(Standing::needs_hand_in) {
+                <HandIn ..props.clone() />
+            } else if lesson_state.lesson().is_some() {
+                <details class="hand-in">
+                    <summary>{ phrase!("platform.solved", n = count_solved(homework, course), all = homework.items.len()).to_string() }</summary>
+                    { draw_items(props) }
+                </details>
+            }
+        }
+    }
+}
+
+/// Draws the homework's items. A challenge needs no such list, because they are its stops.
+fn draw_items(Props { lesson_state, course, send, .. }: &Props) -> Html {
+    let statuses = list_statuses(lesson_state.homework(), course);
+    html! { <ol class="homework-items">{ for statuses.iter().map(|it| draw_status(it, course, send)) }</ol> }
 }
 
 /// Draws the field that asks who the student is, and their code. It is folded until what is open is solved.
 #[component]
-fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
+fn HandIn(props: &Props) -> Html {
+    let Props { lesson_state, course, send, .. } = props;
     let report = send.clone();
     use_effect_with((), move |()| report.emit(Input::HomeworkShown(draw_random_number()).into()));
     let homework = lesson_state.homework();
@@ -180,16 +202,15 @@ fn HandIn(Props { lesson_state, course, send, .. }: &Props) -> Html {
                 { phrase!("homework.hand_in", n = solved, all = homework.items.len()).to_string() }
                 if !identity.trim().is_empty() { { format!(" · {identity}") } }
             </summary>
-            <label class="identity"><span>{ label }</span>
-                <input ref={field} type="text" maxlength={MAX_IDENTITY_CHARS.to_string()} autocomplete={if homework.label.is_empty() { "name" } else { "off" }}
-                    spellcheck="false" value={identity.to_owned()} {oninput} />
-            </label>
+            if course.sender().is_none() {
+                <label class="identity"><span>{ label }</span>
+                    <input ref={field} type="text" maxlength={MAX_IDENTITY_CHARS.to_string()} autocomplete={if homework.label.is_empty() { "name" } else { "off" }}
+                        spellcheck="false" value={identity.to_owned()} {oninput} />
+                </label>
+            }
             { students::view(course, send) }
             { code }
-            // A challenge has the homework's items as its stops, but a lesson has its own steps.
-            if lesson_state.lesson().is_some() {
-                <ol class="homework-items">{ for list_statuses(homework, course).iter().map(|it| draw_status(it, course, send)) }</ol>
-            }
+            if lesson_state.lesson().is_some() { { draw_items(props) } }
         </details>
     }
 }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::ui::state::features::share::handout::Handout;
 use crate::ui::state::model::reply::Reply;
 use crate::ui::view::handout::{SaveButtons, save_button};
+use crate::ui::view::platform;
 use crate::words::language::phrase;
 
 pub(super) fn view(handout: Handout) -> Html {
@@ -13,6 +14,7 @@ pub(super) fn view(handout: Handout) -> Html {
         html! {
             <>
                 { save_button("btn primary", phrase!("handout.for_students"), move || Ok(file.clone()), &reply) }
+                { platform::save_button(handout.clone(), reply) }
             </>
         }
     };

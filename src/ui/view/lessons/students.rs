@@ -9,12 +9,13 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 
-/// Draws the button that starts afresh, and one for each other student's work. Draws nothing in an unused browser.
+/// Draws the button that starts afresh, and one for each other student's work. Draws nothing in an unused browser,
+/// or if a learning platform says who the student is.
 pub(super) fn view(course: &Course, send: &Callback<Msg>) -> Html {
     let switch =
         |label: String, id| button("btn quiet", &label, HandInAction::SwitchStudent(id).into(), send);
     html! {
-        if course.has_work() || !course.other_students().is_empty() {
+        if course.sender().is_none() && (course.has_work() || !course.other_students().is_empty()) {
             <p class="row students">
                 if course.has_work() { { switch(phrase!("students.afresh").to_string(), None) } }
                 { for course.other_students().iter().map(|student| switch(describe(student), Some(student.id))) }

@@ -15,6 +15,7 @@ use crate::features::lessons::state::{LessonState, LoadState};
 use crate::features::lessons::student::{OtherStudent, Student, StudentId, find_name};
 use crate::lesson::checklist::Checklist;
 use crate::lesson::data::{Lesson, Part, StepSummary};
+use crate::lesson::hand_in::Sender;
 use crate::lesson::homework::Item;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -31,6 +32,8 @@ pub struct Course {
     /// The student whose progress and identities these are.
     pub(super) student_id: StudentId,
     pub(super) other_students: Vec<OtherStudent>,
+    /// Who the student is according to a learning platform; `None` if they say so themselves.
+    pub(super) sender: Option<Sender>,
     /// The saved run of each attempt that was left in this tab.
     pub(super) attempts: BTreeMap<AttemptKey, Rc<str>>,
     pub(super) review_state: ReviewState,
@@ -298,6 +301,14 @@ impl Course {
 
     pub fn student_id(&self) -> StudentId {
         self.student_id
+    }
+
+    pub fn sender(&self) -> Option<&Sender> {
+        self.sender.as_ref()
+    }
+
+    pub(crate) fn set_sender(&mut self, sender: Sender) {
+        self.sender = Some(sender);
     }
 
     pub fn other_students(&self) -> &[OtherStudent] {

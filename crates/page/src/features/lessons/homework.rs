@@ -88,8 +88,11 @@ fn find_title(item: &Item, course: &Course) -> Option<String> {
     }
 }
 
-/// Returns what the student has typed for this homework's label; empty if they haven't yet.
+/// Returns the student's name on a learning platform, or else what they have typed for this homework's label. Empty without either.
 pub fn get_identity<'a>(homework: &Homework, course: &'a Course) -> &'a str {
+    if let Some(sender) = &course.sender {
+        return &sender.identity;
+    }
     course
         .student
         .as_ref()
@@ -104,7 +107,10 @@ pub fn make_hand_in(homework: &Homework, course: &Course) -> Option<HandIn> {
     if identity.is_empty() || homework.items.iter().all(|item| course.find_code(item).is_none()) {
         return None;
     }
-    let sender = Sender { identity: identity.into(), browser_mark: course.student.as_ref()?.browser_mark };
+    let sender = match &course.sender {
+        Some(sender) => sender.clone(),
+        None => Sender { identity: identity.into(), browser_mark: course.student.as_ref()?.browser_mark },
+    };
     let items = homework.items.iter().map(|item| (item.to_string(), course.find_code(item))).collect();
     Some(HandIn { sender, items })
 }
