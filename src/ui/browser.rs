@@ -11,6 +11,7 @@ pub(crate) mod dropped_files;
 pub(crate) mod fetching;
 pub(crate) mod files;
 pub(crate) mod focus;
+mod globals;
 pub(crate) mod handout;
 #[doc(hidden)]
 pub mod language;
@@ -38,13 +39,14 @@ use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{
-    Document, DragEvent, Element, Event, FocusOptions, HtmlElement, HtmlInputElement, HtmlTextAreaElement,
-    KeyboardEvent, UiEvent, Window,
+    DragEvent, Element, Event, FocusOptions, HtmlElement, HtmlInputElement, HtmlTextAreaElement,
+    KeyboardEvent, UiEvent,
 };
 use yew::Callback;
 
 use crate::recording::Bound;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
+pub(crate) use crate::ui::browser::globals::{document, window};
 use crate::ui::browser::storage::Local;
 use crate::ui::state::features::inspector::highlight::ATTRIBUTES;
 use crate::ui::state::features::lessons::effects::LessonEffect;
@@ -80,14 +82,6 @@ const DAILY_KEY: &str = "daily";
 const PANES_KEY: &str = "panes";
 const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
 pub(crate) const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
-
-pub(crate) fn window() -> Window {
-    web_sys::window().expect("the page has a window")
-}
-
-pub(crate) fn document() -> Document {
-    window().document().expect("the window has a page")
-}
 
 /// Reads the saved state and the system's preferences.
 pub fn startup_input() -> StartupInput {

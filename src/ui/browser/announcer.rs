@@ -14,7 +14,7 @@ use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use crate::ui::browser::document;
+use crate::ui::browser::globals::document;
 use crate::ui::state::features::announcements::{Announcements, Line};
 use crate::ui::state::timeline::caption::to_sentence;
 use crate::words::join_sentences;

@@ -6,7 +6,7 @@ use js_sys::{Array, Function, Reflect, Uint8ClampedArray};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use crate::ui::browser::document;
+use crate::ui::browser::globals::document;
 
 /// The colour of the test picture, as RGBA.
 const TEST_COLOUR: [u8; 4] = [40, 120, 200, 255];

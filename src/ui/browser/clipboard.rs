@@ -6,7 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement};
 
-use crate::ui::browser::document;
+use crate::ui::browser::globals::document;
 
 /// Copies `text` and reports whether the browser allowed it.
 pub fn copy(text: &str, report: impl FnOnce(bool) + 'static) {

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent};
 use yew::Callback;
 
-use crate::ui::browser::document;
+use crate::ui::browser::globals::document;
 use crate::ui::state::features::commands::action::{Command, UserAction};
 use crate::ui::state::features::compare::state::WhatIfAction;
 use crate::ui::state::model::msg::Msg;

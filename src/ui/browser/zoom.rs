@@ -5,7 +5,7 @@ use js_sys::Reflect;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::EventTarget;
 
-use crate::ui::browser::{document, window};
+use crate::ui::browser::globals::{document, window};
 
 /// After a pinch back to the normal size, the scale may stay slightly above 1.
 const MIN_ZOOMED_SCALE: f64 = 1.02;
