@@ -189,9 +189,10 @@ fn a_file_opens_on_its_address_keeps_its_own_work_and_saves_further_files() {
 #[test]
 fn a_failed_save_and_an_incomplete_file_say_what_is_wrong_and_no_inline_script_runs() {
     journey_with_site("a file that fails", async |page: Page, site| {
-        site.plan_mishap("one-file.js", Mishap::KeepsFailing);
+        // The offline copy has no translation until the menu has been opened.
+        site.plan_mishap("phrases.txt", Mishap::KeepsFailing);
         press_save(&page).await;
-        page.wait_for_text("The file wasn’t saved, because one-file.js couldn’t be loaded.").await;
+        page.wait_for_text("The file wasn’t saved, because lessons/languages/").await;
         site.end_mishap();
         let html = save_from_menu(&page).await;
 
