@@ -131,15 +131,23 @@ async fn save_a_picture(page: &Page) {
     assert!(!page.text().await.contains("sandbox"));
 }
 
+/// Switches to the notes, or back. WebKit's driver lists the windows in any order.
+async fn switch_window(page: &Page, to_notes: bool) {
+    page.switch_to_window(1).await;
+    if page.eval::<bool>("return Boolean(window.opener)", vec![]).await != to_notes {
+        page.switch_to_window(0).await;
+    }
+}
+
 async fn present_with_notes(page: &Page) {
     go_to(page, "lesson=02-leader-election").await;
     page.wait_for_text("Nobody leads yet").await;
     page.open_stops().await;
     page.click_button("Notes").await;
-    page.switch_to_window(1).await;
+    switch_window(page, true).await;
     page.wait_for_text("There is no order among servers.").await;
     page.click_button("Next").await;
-    page.switch_to_window(0).await;
+    switch_window(page, false).await;
     page.wait_until("document.querySelector('.lesson-text h2').innerText === 'A candidate asks for votes'")
         .await;
 }
