@@ -13,9 +13,12 @@ pub const RELEASE_FOLDER: &str = "target/given";
 
 /// The accessibility journeys.
 pub const AXE: &str = "axe::";
+/// The journeys that run a package in a SCORM runtime.
+pub const PLATFORM: &str = "platform::";
 
-/// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 34] = [
+/// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or a SCORM runtime,
+/// or only count bytes or words.
+const NOT_IN_FIREFOX: [&str; 35] = [
     "handout::once_the_menu",
     "console::a_laptop",
     "double_press::",
@@ -43,6 +46,7 @@ const NOT_IN_FIREFOX: [&str; 34] = [
     "stage::a_crowded_ring",
     "stage::a_long_verdict",
     AXE,
+    PLATFORM,
     "screens::",
     "touch::",
     "gestures::touch_",

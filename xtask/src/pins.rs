@@ -1,7 +1,7 @@
 //! Reads tool versions from the files that pin them.
 //!
 //! - Trunk and wasm-opt: `Trunk.toml`.
-//! - axe-core and esbuild: `tests/journeys/package.json`.
+//! - axe-core, esbuild and scorm-again: `tests/journeys/package.json`.
 //! - wasm-bindgen: `Cargo.lock`, because the tool must match the library exactly.
 
 use std::fs;
@@ -17,6 +17,7 @@ pub struct Pins {
     pub binaryen: String,
     pub axe: String,
     pub esbuild: String,
+    pub scorm_again: String,
     /// The default port of `trunk serve`.
     pub port: u16,
 }
@@ -38,6 +39,7 @@ fn parse(trunk: &str, lock: &str, npm: &str) -> Outcome<Pins> {
         binaryen: pin(value(trunk, "wasm_opt"), "wasm-opt")?.replace("version_", ""),
         axe: pin(npm_version("axe-core"), "axe-core")?,
         esbuild: pin(npm_version("esbuild"), "esbuild")?,
+        scorm_again: pin(npm_version("scorm-again"), "scorm-again")?,
         port: value(trunk, "port").and_then(|port| port.parse().ok()).ok_or_else(|| missing("the port"))?,
     })
 }
@@ -59,11 +61,11 @@ mod tests {
         let trunk =
             "trunk-version = \">=0.21.14\"\n[tools]\nwasm_opt = \"version_132\"\n[serve]\nport = 8080";
         let lock = "[[package]]\nname = \"wasm-bindgen-shared\"\nversion = \"9\"\n\n[[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.129\"\n";
-        let npm = "{ \"devDependencies\": { \"axe-core\": \"4.14.1\", \"esbuild\": \"0.28.2\" } }";
+        let npm = "{ \"devDependencies\": { \"axe-core\": \"4.14.1\", \"esbuild\": \"0.28.2\", \"scorm-again\": \"3.4.3\" } }";
         let pins = parse(trunk, lock, npm).unwrap();
         assert_eq!((&*pins.trunk, &*pins.wasm_bindgen), ("0.21.14", "0.2.129"));
         assert_eq!((&*pins.binaryen, &*pins.axe, pins.port), ("132", "4.14.1", 8080));
-        assert_eq!(pins.esbuild, "0.28.2");
+        assert_eq!((&*pins.esbuild, &*pins.scorm_again), ("0.28.2", "3.4.3"));
     }
 
     #[test]

@@ -6,14 +6,14 @@ use std::process::Command;
 use crate::Outcome;
 use crate::browser::{self, Browser};
 use crate::command::{built_program, cargo, command, find, root, run};
-use crate::journeys::{self, AXE, RELEASE_FOLDER};
+use crate::journeys::{self, AXE, PLATFORM, RELEASE_FOLDER};
 use crate::sections::Sections;
 use crate::{installed, page, tools};
 
 /// The journeys of the second and the third Chromium. The first runs all others, and all three take about equally long.
 const IN_SECOND: [&str; 6] = [AXE, "classroom::", "first_visit::", "ring::", "screens::", "stage::"];
-const IN_THIRD: [&str; 7] =
-    ["deployment::", "frame::", "hostile::", "keyboard::", "navigation::", "touch::", "what_if::"];
+const IN_THIRD: [&str; 8] =
+    ["deployment::", "frame::", "hostile::", "keyboard::", "navigation::", PLATFORM, "touch::", "what_if::"];
 
 /// The tiers to run.
 #[derive(Debug, PartialEq, Eq)]
@@ -193,6 +193,13 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_o
     }
     let mut third = journeys::in_chromium(browser, RELEASE_FOLDER)?;
     third.args(IN_THIRD);
+    match tools::install_scorm_runtime()? {
+        Some(runtime) => _ = third.env("RAFTARIUM_SCORM_RUNTIME", runtime),
+        None => {
+            sections.leave_out("the SCORM package, which needs npm on the path");
+            journeys::skip(&mut third, &[PLATFORM]);
+        }
+    }
     for journeys in [&mut first, &mut second, &mut third] {
         journeys.env(if tiers.all { "RAFTARIUM_LONG_RUNS" } else { "RAFTARIUM_FEWER_FRAMES" }, "1");
     }

@@ -230,16 +230,26 @@ fn install_with_micromamba(package: &str, prefix: &Path) -> Option<()> {
 
 /// Installs the accessibility checker axe-core and returns its path, or `None` without npm.
 pub fn install_axe() -> Outcome<Option<PathBuf>> {
-    let version = pins::read()?.axe;
-    let package = tools_folder().join("npm/node_modules/axe-core");
+    Ok(install_npm_library("axe-core", &pins::read()?.axe, 3).map(|package| package.join("axe.min.js")))
+}
+
+/// Installs the SCORM runtime scorm-again and returns its path, or `None` without npm.
+pub fn install_scorm_runtime() -> Outcome<Option<PathBuf>> {
+    let package = install_npm_library("scorm-again", &pins::read()?.scorm_again, 18);
+    Ok(package.map(|package| package.join("dist/scorm12.min.js")))
+}
+
+/// Returns the folder of an npm package, and installs the package if it lacks this version.
+fn install_npm_library(name: &str, version: &str, megabytes: u32) -> Option<PathBuf> {
+    let package = tools_folder().join("npm/node_modules").join(name);
     let is_there = || {
         let described = fs::read_to_string(package.join("package.json")).unwrap_or_default();
         described.contains(&format!("\"version\": \"{version}\""))
     };
     if !is_there() {
-        npm_install(&format!("axe-core@{version}"), "axe-core from npm into .tools/ (3 MB)");
+        npm_install(&format!("{name}@{version}"), &format!("{name} from npm into .tools/ ({megabytes} MB)"));
     }
-    Ok(is_there().then(|| package.join("axe.min.js")))
+    is_there().then_some(package)
 }
 
 fn install_binaryen(version: &str) -> Option<()> {

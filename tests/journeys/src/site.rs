@@ -78,7 +78,15 @@ struct State {
 impl Site {
     /// Serves `RAFTARIUM_PAGE`, or `dist/` if that is unset, until the program exits.
     pub fn start(gzip: bool) -> Site {
-        let folder = folder();
+        Site::listen(folder(), gzip)
+    }
+
+    /// Serves another folder, until the program exits.
+    pub fn serve(folder: PathBuf) -> Site {
+        Site::listen(folder, false)
+    }
+
+    fn listen(folder: PathBuf, gzip: bool) -> Site {
         assert!(
             folder.join("index.html").is_file(),
             "no page in {}: run `cargo xtask build`",
@@ -248,6 +256,7 @@ fn content_type(file: &Path) -> &'static str {
         Some("html") => "text/html; charset=utf-8",
         Some("js") => "text/javascript",
         Some("css") => "text/css",
+        Some("xml") => "text/xml",
         Some("wasm") => "application/wasm",
         Some("svg") => "image/svg+xml",
         Some("woff2") => "font/woff2",

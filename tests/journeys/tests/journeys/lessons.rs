@@ -243,7 +243,7 @@ fn the_tools_offer_only_what_a_challenge_allows() {
 }
 
 /// Skips the step's animation, unless it has ended already.
-async fn skip_to_the_end(page: &Page) {
+pub(crate) async fn skip_to_the_end(page: &Page) {
     page.wait_for("the end of what is shown", async |page| {
         let script = "const skip = [...document.querySelectorAll('.stop-list button')].find(it => it.textContent === 'Skip to the end');
             const isPlaying = document.querySelector('[data-playing]');

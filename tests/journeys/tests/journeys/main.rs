@@ -37,6 +37,7 @@ mod opening;
 mod panic_recovery;
 mod phone_lessons;
 mod pictures;
+mod platform;
 mod puzzles;
 mod release_build;
 mod ring;
