@@ -73,3 +73,4 @@ pub mod transport;
 pub(crate) mod typed_text;
 mod value_field;
 pub mod why;
+pub(crate) mod write_the_rule;

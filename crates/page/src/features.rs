@@ -34,3 +34,4 @@ pub mod slide;
 pub mod stage;
 pub mod story;
 pub mod why;
+pub mod write_the_rule;

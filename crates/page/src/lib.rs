@@ -11,7 +11,7 @@
 
 #![forbid(unsafe_code)]
 
-use raftarium_analysis::{compare, decide, export, puzzle, search};
+use raftarium_analysis::{compare, decide, export, puzzle, search, written_rule};
 use raftarium_course::lesson;
 use raftarium_narration::{chart, diagram, story, why};
 use raftarium_node::live;

@@ -61,6 +61,7 @@ fn is_known(route: &Route, index: &Index) -> bool {
         | Target::Verify(_)
         | Target::Logs(_) => true,
         Target::Puzzle(number) => number.is_some(),
+        Target::Rule(rule, _) => rule.is_some(),
         Target::Round(source) => !matches!(source, Source::Unknown(_)),
         Target::Scenario(id) => Scenario::find_by_id(id).is_some(),
         Target::Lesson { link, homework } => {

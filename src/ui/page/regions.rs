@@ -212,6 +212,7 @@ impl App {
         html! {
             <main class="stage">
                 if let Some(round) = page.practice() { { view::be_a_server::view(round, page, &self.send) } }
+                if let Some(sheet) = page.rule_sheet() { { view::write_the_rule::view(sheet, page, &self.send) } }
                 if let Some(puzzles) = page.puzzles() { { view::puzzles::view(puzzles, page, &self.send) } }
                 if let Some((page, ring)) = page.with_run().filter(|_| page.comparison_shown().is_none()).zip(self.ring.as_ref()) { { self.headline_and_picture(&page, ring) } }
                 { regions.picture_controls.clone() }

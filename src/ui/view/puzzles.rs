@@ -1,7 +1,7 @@
 //! The log puzzles in the frame: the question as the headline, the table as the picture, and the answers in the guide.
 
 mod cards;
-mod table;
+pub(super) mod table;
 
 use std::rc::Rc;
 
@@ -23,6 +23,7 @@ use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::view::be_a_server::skills;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::lessons::{aside, focus_heading};
+use crate::ui::view::write_the_rule;
 use crate::words::language::phrase;
 
 /// The storage key of the last puzzle's number.
@@ -97,7 +98,7 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
     narrate(stops::of_puzzles(puzzles, props.all_answers().is_some()), text, send)
 }
 
-/// Draws the links to a round and to the puzzles, at the end of a lesson that prepares for them.
+/// Draws the links to a round, a rule and the puzzles, at the end of a lesson that prepares for them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn invitation(lesson_state: &LessonState) -> Html {
     let is_at_end = |lesson: &&Rc<Lesson>| {
@@ -107,6 +108,7 @@ pub(crate) fn invitation(lesson_state: &LessonState) -> Html {
     html! {
         <>
             { skills::invitation(&lesson.id) }
+            { write_the_rule::invitation(&lesson.id) }
             if PREPARING_LESSONS.contains(&lesson.id.as_str()) {
                 <p>{ phrase!("puzzle.invitation").text() }</p>
                 <p class="row">{ links() }</p>

@@ -44,7 +44,10 @@ impl<'a> Page<'a> {
             ActivityRef::Puzzle(open) => (matches!(open.mode(), Mode::Own { .. })
                 && !self.surface.asks_class())
             .then_some(Tool::Editor),
-            ActivityRef::Loading(_) | ActivityRef::Connecting | ActivityRef::Practice(_) => None,
+            ActivityRef::Loading(_)
+            | ActivityRef::Connecting
+            | ActivityRef::Practice(_)
+            | ActivityRef::Rule(_) => None,
         };
         Layout {
             surface,
@@ -58,7 +61,7 @@ impl<'a> Page<'a> {
     fn narrator(&self, surface: SurfaceKind, picture: Picture) -> Option<Narrator> {
         match self.activity {
             ActivityRef::Connecting => None,
-            ActivityRef::Practice(_) => Some(Narrator::Case),
+            ActivityRef::Practice(_) | ActivityRef::Rule(_) => Some(Narrator::Case),
             ActivityRef::Puzzle(_) => Some(Narrator::Puzzle),
             ActivityRef::Loading(_) | ActivityRef::Run(_, Role::Lesson(_)) => Some(Narrator::Lesson),
             ActivityRef::Run(run, _) if run.script.is_some() => Some(Narrator::Script),
@@ -100,6 +103,7 @@ impl<'a> Page<'a> {
         let is_chosen_by_lesson =
             self.lesson().is_some_and(is_for_experts) || lessons::subject::of(self).has_paper_words;
         let is_practice = self.practice().is_some()
+            || self.rule_sheet().is_some()
             || self.role().is_some_and(Role::is_mistake)
             || self.is_run_of_figure_2()
             || matches!(self.screen.library_tab(), Some(LibraryTab::Practice | LibraryTab::Figure2(_)));

@@ -26,6 +26,7 @@ use crate::features::search::action::PaletteAction;
 use crate::features::share::state::ShareAction;
 use crate::features::story::action::StoryAction;
 use crate::features::why::state::ExplainAction;
+use crate::features::write_the_rule::state::RuleAction;
 use crate::model::layout::{LibraryTab, Section, Tool};
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
@@ -76,6 +77,7 @@ pub enum Action {
     Lesson(LessonAction),
     Puzzle(PuzzleAction),
     Practice(PracticeAction),
+    Rule(RuleAction),
     Palette(PaletteAction),
     /// Opens a dialog.
     Show(Dialog),
@@ -109,6 +111,7 @@ convert_groups! {
     Leave(LeaveAction), Runs(RunsAction), Share(ShareAction), Search(SearchAction), Lecture(LectureAction),
     Marks(MarksAction), HandIn(HandInAction),
     Lesson(LessonAction), Puzzle(PuzzleAction), Practice(PracticeAction), Palette(PaletteAction),
+    Rule(RuleAction),
     Page(PageAction), Chart(ChartAction),
 }
 
@@ -229,7 +232,7 @@ pub enum OpenAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaveAction {
     Scenario,
-    /// Leaves a lesson, the puzzles or *Be a server*.
+    /// Leaves a lesson, the puzzles, *Be a server* or *Write the rule*.
     Course,
     /// Returns from draft lessons to the course.
     Drafts,

@@ -5,6 +5,7 @@ use crate::examples::scenarios::Scenario;
 use crate::features::be_a_server::state::Round;
 use crate::features::lessons::state::LessonState;
 use crate::features::puzzles::state::Puzzles;
+use crate::features::write_the_rule::state::RuleSheet;
 use crate::model::context::Context;
 use crate::model::page::ActivityRef;
 use crate::model::run::Run;
@@ -23,6 +24,8 @@ pub enum Activity {
     Puzzle(Rc<Puzzles>),
     /// *Be a server*.
     Practice(Rc<Round>),
+    /// *Write the rule*.
+    Rule(Rc<RuleSheet>),
 }
 
 /// What a run is for.
@@ -63,6 +66,7 @@ impl Activity {
             Activity::Connecting => ActivityRef::Connecting,
             Activity::Puzzle(puzzles) => ActivityRef::Puzzle(puzzles),
             Activity::Practice(round) => ActivityRef::Practice(round),
+            Activity::Rule(sheet) => ActivityRef::Rule(sheet),
         }
     }
 
@@ -80,7 +84,8 @@ impl Activity {
             Activity::Run(_, Role::FreePlay | Role::Story(_) | Role::Live)
             | Activity::Connecting
             | Activity::Puzzle(_)
-            | Activity::Practice(_) => None,
+            | Activity::Practice(_)
+            | Activity::Rule(_) => None,
         }
     }
 

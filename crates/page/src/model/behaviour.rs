@@ -37,7 +37,7 @@ enum Kind {
     WhatIfInLesson,
     LoadingLesson,
     RealServers,
-    /// A log puzzle, or a case of *Be a server*.
+    /// A log puzzle, a case of *Be a server*, or a rule to write.
     Exercise,
 }
 
@@ -85,7 +85,7 @@ impl Page<'_> {
             ActivityRef::Run(_, role) => return role.behaviour(self.surface),
             ActivityRef::Loading(_) => Kind::LoadingLesson,
             ActivityRef::Connecting => Kind::RealServers,
-            ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => Kind::Exercise,
+            ActivityRef::Puzzle(_) | ActivityRef::Practice(_) | ActivityRef::Rule(_) => Kind::Exercise,
         };
         Behaviour { activity, mode: self.surface.mode() }
     }

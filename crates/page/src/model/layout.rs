@@ -64,7 +64,7 @@ pub enum Narrator {
     /// A lesson or a challenge.
     Lesson,
     Puzzle,
-    /// A case of *Be a server*, which has its words beside its cards and needs no guide.
+    /// A case of *Be a server* or a rule to write, which fills the stage with its own words and needs no guide.
     Case,
 }
 

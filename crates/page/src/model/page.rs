@@ -10,6 +10,7 @@ use crate::features::lecture::item::Item;
 use crate::features::lecture::state::Lecture;
 use crate::features::lessons::state::LessonState;
 use crate::features::puzzles::state::Puzzles;
+use crate::features::write_the_rule::state::RuleSheet;
 use crate::model::activity::{Role, Story};
 use crate::model::run::Run;
 use crate::model::screen::Screen;
@@ -38,6 +39,7 @@ pub enum ActivityRef<'a> {
     Connecting,
     Puzzle(&'a Rc<Puzzles>),
     Practice(&'a Rc<Round>),
+    Rule(&'a Rc<RuleSheet>),
 }
 
 /// The page while its activity has a run.
@@ -71,7 +73,8 @@ impl<'a> Page<'a> {
             ActivityRef::Loading(_)
             | ActivityRef::Connecting
             | ActivityRef::Puzzle(_)
-            | ActivityRef::Practice(_) => None,
+            | ActivityRef::Practice(_)
+            | ActivityRef::Rule(_) => None,
         }
     }
 
@@ -88,7 +91,10 @@ impl<'a> Page<'a> {
         match self.activity {
             ActivityRef::Run(_, role) => role.lesson(),
             ActivityRef::Loading(lesson) => Some(lesson),
-            ActivityRef::Connecting | ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => None,
+            ActivityRef::Connecting
+            | ActivityRef::Puzzle(_)
+            | ActivityRef::Practice(_)
+            | ActivityRef::Rule(_) => None,
         }
     }
 
@@ -101,9 +107,13 @@ impl<'a> Page<'a> {
         if let ActivityRef::Practice(round) = self.activity { Some(round) } else { None }
     }
 
-    /// Returns whether a log puzzle or a case of *Be a server* is in sight.
+    pub fn rule_sheet(&self) -> Option<&'a Rc<RuleSheet>> {
+        if let ActivityRef::Rule(sheet) = self.activity { Some(sheet) } else { None }
+    }
+
+    /// Returns whether a log puzzle, a case of *Be a server* or a rule to write is in sight.
     pub fn shows_puzzles(&self) -> bool {
-        matches!(self.activity, ActivityRef::Puzzle(_) | ActivityRef::Practice(_))
+        matches!(self.activity, ActivityRef::Puzzle(_) | ActivityRef::Practice(_) | ActivityRef::Rule(_))
     }
 
     /// Returns whether a clicker's keys count. They also bring a blank screen back outside the presenter view.
@@ -146,9 +156,11 @@ impl<'a> Page<'a> {
         matches!(self.activity, ActivityRef::Run(run, role) if role.is_built_in_story() && run.branches.open == 0)
     }
 
-    /// Returns whether the run shows what goes wrong without a rule of *Figure 2*.
+    /// Returns whether the run shows what goes wrong without a rule of *Figure 2*, or with the learner's version
+    /// of one.
     pub fn is_run_of_figure_2(&self) -> bool {
-        matches!(self.role(), Some(Role::Story(Story::Demo))) && self.visit.figure_2_row().is_some()
+        matches!(self.role(), Some(Role::Story(Story::Demo)))
+            && (self.visit.figure_2_row().is_some() || self.visit.shows_written_rule())
     }
 
     /// Returns the open scenario, unless the visitor is in a "what if".

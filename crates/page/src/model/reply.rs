@@ -7,6 +7,7 @@ use crate::features::runs::pending::StorageReport;
 use crate::model::screen::LanguageChoice;
 use crate::puzzle::Solution;
 use crate::stored::tab::PlaceId;
+use crate::written_rule::{Answer, Expression, Rule};
 
 /// Says who has asked for a reply. A reply is dropped if nobody holds its ticket any more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,6 +39,8 @@ pub enum Reply {
     DraftsJudged(Option<String>),
     /// The result of a puzzle's search that took several slices.
     PuzzleSolved(Box<Solution>),
+    /// The answer to a learner's version of a rule.
+    RuleChecked(Box<(Rule, Expression, Answer)>),
     /// The site's languages, for the palette.
     Languages(Vec<LanguageChoice>),
     /// The text of a saved run.

@@ -11,11 +11,13 @@ use crate::features::lecture::state::Parcel;
 use crate::features::lessons::link::{Homework, Link};
 use crate::features::script::link;
 use crate::features::story::situations::find_situation;
+use crate::features::write_the_rule::state::read_text;
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::model::parameters::{Parameters, trim_to_word};
 use crate::recording::link::locks::Locks;
 use crate::recording::link::{Link as RunLink, LinkError, has_link};
+use crate::written_rule::Rule;
 
 /// A parsed address.
 #[derive(Debug, PartialEq)]
@@ -43,6 +45,8 @@ pub enum Target {
     /// A puzzle; `None` if the address has something else than a number.
     Puzzle(Option<u32>),
     Round(Source),
+    /// A rule to write, which is `None` if the address names an unknown one, and the expression that the link carries.
+    Rule(Option<Rule>, Option<String>),
     /// The page *Figure 2*, with the id of the row to mark; empty for none.
     Figure2(String),
     Scenario(String),
@@ -115,6 +119,8 @@ fn parse_named(text: &str, parameters: &Parameters) -> Option<Target> {
         "puzzle" if word.is_empty() => Target::Puzzle(Some(1)),
         "puzzle" => Target::Puzzle(word.parse().ok()),
         "decide" => Target::Round(Source::of_round(word)),
+        "rule" if word.is_empty() => Target::Rule(Some(Rule::ALL[0]), None),
+        "rule" => Target::Rule(Rule::named(word), read_text(fragment)),
         "figure-2" => Target::Figure2(word.into()),
         "case" => Target::Round(Source::of_case(word)),
         "scenario" => {

@@ -144,6 +144,12 @@ impl Visit {
         self.find(self.here.came_from?)?.bookmark.figure_2.as_deref()
     }
 
+    /// Returns whether the place is the run of the written rule to which *Leave* returns.
+    pub(crate) fn shows_written_rule(&self) -> bool {
+        let left = self.here.came_from.and_then(|id| self.find(id));
+        left.is_some_and(|left| left.bookmark.run_of_rule == Some(self.here.id))
+    }
+
     /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.
     pub(crate) fn undo_target(&self, is_own_run: bool) -> Option<PlaceId> {
         self.here.came_from.filter(|id| is_own_run && self.find(*id).is_some())

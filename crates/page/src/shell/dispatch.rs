@@ -37,6 +37,8 @@ use crate::features::share::state::ShareAction;
 use crate::features::stage::{self, repair};
 use crate::features::story::action::StoryAction;
 use crate::features::story::{self, Navigator};
+use crate::features::write_the_rule;
+use crate::features::write_the_rule::state::RuleAction;
 use crate::features::{events, why};
 use crate::figures;
 use crate::lesson::hand_in::is_saved_hand_in;
@@ -156,6 +158,8 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Practice(action) => {
             model.with_round(|round, cx| be_a_server::controls::update(round, cx, action))
         }
+        Action::Rule(RuleAction::Open(rule)) => model.with_context(|cx| write_the_rule::open(cx, rule, None)),
+        Action::Rule(action) => model.with_rule(|sheet, cx| write_the_rule::update(sheet, cx, action)),
         Action::Palette(action) => update_palette(model, action),
         Action::Show(Dialog::Palette) => shell::palette::open(model),
         Action::Show(Dialog::Picture) => {

@@ -7,6 +7,7 @@ use crate::features::be_a_server::state::Source;
 use crate::features::be_a_server::{self, controls};
 use crate::features::puzzles;
 use crate::features::puzzles::state::Mode;
+use crate::features::write_the_rule;
 use crate::model::activity::Activity;
 use crate::model::context::Context;
 use crate::shell::lessons;
@@ -35,11 +36,12 @@ pub(crate) fn open_round(model: &mut Model, source: Source) {
     }
 }
 
-/// Handles *Next* and *Back* in a puzzle or a round.
+/// Handles *Next* and *Back* in a puzzle, a round or a rule to write.
 pub fn turn(activity: &mut Activity, cx: &mut Context, direction: Direction) {
     match activity {
         Activity::Puzzle(open) => puzzles::turn(Rc::make_mut(open), cx, direction),
         Activity::Practice(round) => controls::turn(Rc::make_mut(round), cx, direction),
+        Activity::Rule(sheet) => write_the_rule::turn(Rc::make_mut(sheet), cx, direction),
         Activity::Run(..) | Activity::Loading(_) | Activity::Connecting => {}
     }
 }

@@ -29,8 +29,10 @@ pub fn update(model: &mut Model, action: LessonAction) {
             let list =
                 model.page().lesson().and_then(|open| steps::find_list(open, model.surface.is_presenting));
             leave(model);
-            // A lesson that was opened from a case returns to that case.
-            let is_free = model.page().practice().is_none() && model.place.screen.library_tab().is_none();
+            // A lesson that was opened from a case or a rule returns there.
+            let is_free = model.page().practice().is_none()
+                && model.page().rule_sheet().is_none()
+                && model.place.screen.library_tab().is_none();
             if let Some(list) = list.filter(|_| is_free) {
                 model.place.screen.open_library(list);
             }

@@ -6,6 +6,7 @@ use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
 use crate::features::screen;
 use crate::features::share::dialog;
+use crate::features::write_the_rule;
 use crate::features::{self, be_a_server};
 use crate::model::action::OpenAction;
 use crate::model::notice::Notice;
@@ -69,6 +70,9 @@ fn update(model: &mut Model, reply: Reply) {
             update_course(model, |model| drafts::show_preview(model, report.as_deref()))
         }
         Reply::PuzzleSolved(solution) => model.with_puzzle(|open, _| puzzles::accept(open, *solution)),
+        Reply::RuleChecked(checked) => {
+            model.with_rule(|sheet, cx| write_the_rule::accept(sheet, cx, &checked))
+        }
         Reply::Languages(languages) => {
             model.services.languages = languages;
             model.with_activity(|activity, cx| features::search::rebuild(activity, cx));

@@ -13,6 +13,7 @@ use crate::features::real_servers::orders;
 use crate::features::result_codes::state::Marking;
 use crate::features::runs::pending;
 use crate::features::runs::saving::save_closed_run;
+use crate::features::write_the_rule::state::RuleSheet;
 use crate::model::activity::{Activity, Role};
 use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;
@@ -65,7 +66,11 @@ impl Model {
     ) -> Option<T> {
         self.with_activity(|activity, cx| match activity {
             Activity::Run(run, role) => Some(handle(run, role, cx)),
-            Activity::Loading(_) | Activity::Connecting | Activity::Puzzle(_) | Activity::Practice(_) => None,
+            Activity::Loading(_)
+            | Activity::Connecting
+            | Activity::Puzzle(_)
+            | Activity::Practice(_)
+            | Activity::Rule(_) => None,
         })
     }
 
@@ -120,6 +125,15 @@ impl Model {
         self.with_activity(|activity, cx| {
             if let Activity::Practice(round) = activity {
                 handle(Rc::make_mut(round), cx);
+            }
+        });
+    }
+
+    /// Lends the open rule to a handler; does nothing in any other activity.
+    pub(super) fn with_rule(&mut self, handle: impl FnOnce(&mut RuleSheet, &mut Context)) {
+        self.with_activity(|activity, cx| {
+            if let Activity::Rule(sheet) = activity {
+                handle(Rc::make_mut(sheet), cx);
             }
         });
     }

@@ -15,6 +15,7 @@ use crate::features::share::assignment::{show_locks, show_refusal};
 use crate::features::share::dialog;
 use crate::features::share::state::ShareAction;
 use crate::features::story::notes;
+use crate::features::write_the_rule;
 use crate::lesson::course::Files;
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::{Move, Story};
@@ -34,8 +35,9 @@ use crate::shell::model::Model;
 use crate::shell::{self, exercises, scenarios, settings};
 use crate::sim::event::EventId;
 use crate::timeline::playback::Pause;
-use crate::words::language::phrase;
+use crate::words::language::{Slot, phrase};
 use crate::words::with_gap;
+use crate::written_rule::Rule;
 
 /// Applies an action to the dialog *Share*.
 pub fn update(model: &mut Model, action: ShareAction) {
@@ -109,6 +111,12 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         }
         Target::Figure2(id) => settings::open_library(model, figure_2::find_library_tab(&id)),
         Target::Round(source) => exercises::open_round(model, source),
+        Target::Rule(rule, text) => {
+            let unknown =
+                || phrase!("written.unknown", rules = Slot::list(Rule::ALL.map(Rule::id))).to_string();
+            let rule = rule.ok_or_else(unknown)?;
+            model.with_context(|cx| write_the_rule::open(cx, rule, text.as_deref()));
+        }
         Target::Scenario(id) => _ = scenarios::open(model, &id),
         Target::Situation(_) if !admits(model, &OpenAction::New.into()) => {}
         Target::Situation(example) => {

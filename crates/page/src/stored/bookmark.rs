@@ -52,6 +52,9 @@ pub struct Bookmark {
     pub step: Option<StepBookmark>,
     pub puzzle: Option<PuzzleBookmark>,
     pub round: Option<StoredRound>,
+    /// The place in which a written rule's run was opened; `None` if none was.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub run_of_rule: Option<PlaceId>,
     pub comparison: Option<ComparisonBookmark>,
     /// The result codes that were pasted for checking, in a bookmark of an earlier release; `None` if their table was closed.
     /// Now the visit has them, and what the next four fields hold.
@@ -93,6 +96,7 @@ pub enum Kind {
     /// The mistake in the case with this number.
     Mistake(u32),
     Solution,
+    WrittenRule,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

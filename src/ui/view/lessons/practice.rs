@@ -1,4 +1,4 @@
-//! The library's tab for practice: *Be a server*, the questions that were missed in the course, and the log puzzles.
+//! The library's tab for practice: *Be a server*, *Write the rule*, the course's missed questions, and the log puzzles.
 
 use yew::prelude::*;
 
@@ -13,6 +13,7 @@ use crate::ui::view::be_a_server::skills;
 use crate::ui::view::button::button;
 use crate::ui::view::lessons::review::draw_question;
 use crate::ui::view::puzzles::{self, use_stylesheet};
+use crate::ui::view::write_the_rule;
 use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -23,6 +24,7 @@ pub(crate) fn view(course: &Course, send: &Callback<Msg>) -> Html {
         <LibraryTab send={send.clone()}>
             <section>{ rounds(&practice.mastery, send) }</section>
             <section>
+                { write_the_rule::section(&practice.rules, send) }
                 <h2>{ phrase!("practice.missed").text() }</h2>
                 { missed(course, send) }
                 <h2>{ phrase!("puzzle.title").text() }</h2>

@@ -36,6 +36,11 @@ pub(super) fn view(table: &Table, answer: Option<&Answer>, safety: Option<&Safet
     }
 }
 
+/// Draws a single log under a name.
+pub(crate) fn draw_log(name: &str, log: Log) -> Html {
+    view(&Table { labels: vec![name.into()], ..Table::of(vec![log]) }, None, None)
+}
+
 /// Gives each index a column of its own. The stylesheet sets their widths.
 fn lay_out(table: &Table) -> LogTable {
     let column = |index| Column::of_box(Index(index), 0);

@@ -44,6 +44,10 @@ pub fn current(page: &Page) -> Option<Stops<Action>> {
             let is_playing = page.run().is_some_and(show::is_under_way);
             Some(lesson::of(page.lesson()?, &page.visitor.course, is_playing, page.surface.asks_class()))
         }
+        Narrator::Case if page.rule_sheet().is_some() => Some(Stops {
+            title: phrase!("written.title").to_string(),
+            ..untitled(Action::Leave(LeaveAction::Course))
+        }),
         Narrator::Case => page.practice().map(|round| of_round(round)),
         Narrator::Puzzle => page.puzzles().map(|puzzles| {
             of_puzzles(puzzles, shows_all_answers(puzzles, page.surface.asks_class(), page.visitor.locks))
@@ -107,7 +111,12 @@ pub fn of_notes(page: &RunPage) -> (Stops<Action>, String) {
     } else if page.is_run_of_figure_2() {
         stops.title = show_name(&page.run.name);
         if is_last {
-            stops.next = Control::new(phrase!("back.figure_2").text(), Action::Leave(LeaveAction::Scenario));
+            let label = if page.visit.shows_written_rule() {
+                phrase!("written.back")
+            } else {
+                phrase!("back.figure_2")
+            };
+            stops.next = Control::new(label.text(), Action::Leave(LeaveAction::Scenario));
         }
     } else {
         add_own_run(&mut stops, page);

@@ -9,6 +9,7 @@ use crate::features::lessons::state::LoadState;
 use crate::features::runs::autosave;
 use crate::features::runs::state::show_name;
 use crate::features::story::find_way_back;
+use crate::features::write_the_rule::state::name_rule;
 use crate::model::activity::{Role, Story};
 use crate::model::page::{ActivityRef, Page};
 use crate::model::route::{Route, Target};
@@ -18,8 +19,8 @@ use crate::store::text::cut;
 use crate::words::language::{Slot, phrase, scenario_text};
 
 /// How the addresses begin that an item can have. A lecture from a stranger must not, say, connect to real servers.
-const ADDRESS_PREFIXES: [&str; 7] =
-    ["#scenario=", "#situation=", "#lesson=", "#challenge=", "#case=", "#puzzle=", "#logs="];
+const ADDRESS_PREFIXES: [&str; 8] =
+    ["#scenario=", "#situation=", "#lesson=", "#challenge=", "#case=", "#puzzle=", "#logs=", "#rule="];
 /// An unknown item or a table of logs is shortened to this length in the list.
 const MAX_SHOWN_LETTERS: usize = 60;
 
@@ -73,6 +74,7 @@ fn name_target(page: &Page, target: Target) -> Option<String> {
         }
         Target::Puzzle(number) => number.map(|number| phrase!("puzzle.number", n = number).to_string()),
         Target::Logs(table) => Some(format!("{} {}", phrase!("puzzle.own"), cut(&table, MAX_SHOWN_LETTERS))),
+        Target::Rule(rule, _) => Some(phrase!("written.named", rule = name_rule(rule?)).to_string()),
         // No item has any other target.
         _ => None,
     }
@@ -106,6 +108,7 @@ pub fn find_shown(page: &Page) -> Option<Item> {
 fn find_open(page: &Page) -> Option<Item> {
     let address = match page.activity {
         ActivityRef::Puzzle(puzzles) => puzzles.fragment(),
+        ActivityRef::Rule(sheet) => sheet.fragment_to_share(&page.visitor.course),
         ActivityRef::Practice(round) => Source::Single(round.shown()?.case.number).fragment(),
         ActivityRef::Loading(lesson) | ActivityRef::Run(_, Role::Lesson(lesson)) => match lesson.puzzle() {
             Some(puzzles) => puzzles.fragment(),

@@ -12,6 +12,7 @@ use crate::features::lecture::{items, plan};
 use crate::features::lessons::link::Link;
 use crate::features::lessons::{show, steps};
 use crate::features::story::notes;
+use crate::features::write_the_rule;
 use crate::features::{puzzles, story};
 use crate::model::action::Action;
 use crate::model::activity::{Activity, Role};
@@ -166,6 +167,7 @@ pub(crate) fn enter(activity: &mut Activity, cx: &mut Context, direction: Direct
         Activity::Practice(round) if shows_answer => {
             controls::turn(Rc::make_mut(round), cx, Direction::Onward)
         }
+        Activity::Rule(sheet) => write_the_rule::enter_in_lecture(Rc::make_mut(sheet), cx, shows_answer),
         Activity::Puzzle(open) if shows_answer => puzzles::show_last_answer(Rc::make_mut(open), cx),
         Activity::Run(_, Role::Lesson(_) | Role::Live)
         | Activity::Loading(_)

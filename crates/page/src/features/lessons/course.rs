@@ -13,6 +13,7 @@ use crate::features::lessons::place::SolutionState;
 use crate::features::lessons::progress::{Practice, Progress, StepOutcome};
 use crate::features::lessons::state::{LessonState, LoadState};
 use crate::features::lessons::student::{OtherStudent, Student, StudentId, find_name};
+use crate::features::write_the_rule::drafts::RuleProgress;
 use crate::lesson::checklist::Checklist;
 use crate::lesson::data::{Lesson, Part, StepSummary};
 use crate::lesson::hand_in::Sender;
@@ -89,6 +90,7 @@ pub enum Achievement {
     },
     /// A wrong value in such a case.
     WrongValue(Topic),
+    Rule(RuleProgress),
 }
 
 /// What a returning learner is offered.
@@ -224,6 +226,7 @@ impl Course {
             Achievement::Case { topic, answer, is_right } => {
                 self.own_progress_mut().practice.mastery.0.entry(topic).or_default().add(answer, is_right)
             }
+            Achievement::Rule(progress) => self.own_progress_mut().practice.rules.record(progress),
             Achievement::WrongValue(topic) => {
                 self.own_progress_mut().practice.mastery.0.entry(topic).or_default().add_wrong_value()
             }

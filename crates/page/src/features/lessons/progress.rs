@@ -19,11 +19,13 @@
 //! A line `decided` has a topic of *Be a server*, and the fields of its `Record`. A line `recent` adds the record's
 //! recent mistakes, unless `decided` implies them. It repeats the number of answers, because an earlier release may have
 //! updated only `decided`. Lines that can't be read are kept, because a later release may have written them.
+//! The lines `draft` and `wrote` belong to *Write the rule*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::decide::{Mastery, Record, Topic};
 use crate::features::lessons::link::is_safe_name;
+use crate::features::write_the_rule::drafts::RuleDrafts;
 use crate::lesson::checklist::{self, Checklist};
 use crate::lesson::code::Code;
 use crate::lesson::data::StepSummary;
@@ -57,6 +59,7 @@ pub struct Practice {
     pub mastery: Mastery,
     /// For each numbered puzzle that was answered, whether the first answer was right.
     pub puzzles: BTreeMap<u32, bool>,
+    pub rules: RuleDrafts,
 }
 
 /// The words for a record's last mistake.
@@ -81,7 +84,7 @@ impl Practice {
         for (number, is_right) in &self.puzzles {
             text += &format!("puzzle {number} {}\n", if *is_right { "right" } else { "wrong" });
         }
-        text
+        text + &self.rules.write()
     }
 
     /// Merges the words of one line. Returns `None` if the line can't be read.
@@ -114,7 +117,7 @@ impl Practice {
             ["puzzle", number, mark @ ("right" | "wrong")] => {
                 self.puzzles.entry(number.parse().ok()?).or_insert(mark == "right");
             }
-            _ => return None,
+            _ => self.rules.take(words)?,
         }
         Some(())
     }
@@ -253,7 +256,10 @@ impl Progress {
     }
 
     pub fn is_empty(&self) -> bool {
-        !self.has_begun_course() && self.practice.mastery.0.is_empty() && self.practice.puzzles.is_empty()
+        !self.has_begun_course()
+            && self.practice.mastery.0.is_empty()
+            && self.practice.puzzles.is_empty()
+            && self.practice.rules.is_empty()
     }
 
     /// Returns whether any step of a lesson has been opened.

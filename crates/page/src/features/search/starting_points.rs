@@ -16,12 +16,14 @@ use crate::features::runs::plan::{CLUSTER_SIZES, Plan};
 use crate::features::runs::state::show_name;
 use crate::features::search::state::Item;
 use crate::features::story::situations::is_figure_8;
+use crate::features::write_the_rule::state::{RuleAction, name_rule};
 use crate::model::action::{Action, OpenAction, PageAction};
 use crate::model::layout::LibraryTab;
 use crate::model::page::Page;
 use crate::script::presets::{LIKE_ETCD, PRESETS};
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, phrase, scenario_text};
+use crate::written_rule;
 
 /// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in
 /// every language.
@@ -78,6 +80,14 @@ pub fn all(page: &Page) -> Vec<Item> {
             phrase!("palette.puzzles.hint").text(),
             Action::Puzzle(PuzzleAction::Show),
         )])
+        .chain(written_rule::Rule::ALL.map(|rule| {
+            Item::new(
+                phrase!("message.lessons").text(),
+                phrase!("written.named", rule = name_rule(rule)).to_string(),
+                "",
+                Action::Rule(RuleAction::Open(rule)),
+            )
+        }))
         .chain(teaching())
         .chain(sizes())
         .chain(presets())

@@ -104,6 +104,7 @@ fn update_link(sharing: &mut Sharing, page: &Page) {
     let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link().fragment()));
     let lesson = page.puzzles().map(|puzzles| puzzles.fragment()).or(lesson);
     let lesson = page.practice().map(|round| round.fragment_to_share()).or(lesson);
+    let lesson = page.rule_sheet().map(|sheet| sheet.fragment_to_share(&page.visitor.course)).or(lesson);
     let lesson = page.lesson().and_then(|open| lessons::homework::fragment(open)).or(lesson);
     let named = lesson.or_else(|| page.unmodified_scenario().map(|scenario| scenario.fragment()));
     match (named, page.with_run()) {

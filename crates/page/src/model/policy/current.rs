@@ -27,7 +27,7 @@ fn find_owner(page: &Page) -> Owner {
         ActivityRef::Run(run, role) => (run, role),
         ActivityRef::Loading(_) => return Owner::Loading(Awaited::Lesson),
         ActivityRef::Connecting => return Owner::Loading(Awaited::RealServers),
-        ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => return Owner::NoRun,
+        ActivityRef::Puzzle(_) | ActivityRef::Practice(_) | ActivityRef::Rule(_) => return Owner::NoRun,
     };
     let has_lines_left = run.script.as_ref().is_some_and(|script| script.next().is_some());
     match role {

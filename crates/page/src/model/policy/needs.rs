@@ -90,6 +90,7 @@ pub(super) fn find_need(action: &Action, owner: Owner) -> Need {
         | Action::HandIn(_)
         | Action::Puzzle(_)
         | Action::Practice(_)
+        | Action::Rule(_)
         | Action::Palette(_)
         | Action::Show(_)
         | Action::Escape
@@ -192,6 +193,7 @@ pub(super) fn list_locks(action: &Action, owner: Owner) -> &'static [Lock] {
         | Action::Marks(_)
         | Action::HandIn(_)
         | Action::Practice(_)
+        | Action::Rule(_)
         | Action::Palette(_)
         | Action::Show(_)
         | Action::Escape

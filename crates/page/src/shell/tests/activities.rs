@@ -19,6 +19,7 @@ mod tab;
 mod tickets;
 mod two_tabs;
 mod whole_runs;
+mod write_the_rule;
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -95,6 +96,7 @@ enum Kind {
     Lesson,
     Puzzle,
     Practice,
+    Rule,
     Live,
 }
 
@@ -108,6 +110,7 @@ impl Kind {
             Activity::Run(_, Role::Live) | Activity::Connecting => Kind::Live,
             Activity::Puzzle(_) => Kind::Puzzle,
             Activity::Practice(_) => Kind::Practice,
+            Activity::Rule(_) => Kind::Rule,
         }
     }
 }
@@ -144,12 +147,14 @@ fn list_entrances_to(kind: Kind) -> Vec<Entrance> {
         ],
         Kind::Puzzle => vec![Entrance::link("a puzzle", "#puzzle=4")],
         Kind::Practice => vec![Entrance::link("a round", "#decide=7")],
+        Kind::Rule => vec![Entrance::link("a rule", "#rule=win&text=votes%3E1")],
         Kind::Live => vec![Entrance::link("real servers", "#live")],
     }
 }
 
 fn list_entrances() -> Vec<Entrance> {
-    let kinds = [Kind::FreePlay, Kind::Story, Kind::Lesson, Kind::Puzzle, Kind::Practice, Kind::Live];
+    let kinds =
+        [Kind::FreePlay, Kind::Story, Kind::Lesson, Kind::Puzzle, Kind::Practice, Kind::Rule, Kind::Live];
     kinds.into_iter().flat_map(list_entrances_to).collect()
 }
 

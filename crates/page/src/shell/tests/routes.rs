@@ -21,6 +21,8 @@ fn punctuation_and_escaped_separators_change_no_address() {
         "#verify=R1.ab-_",
         "#puzzle",
         "#puzzle=7",
+        "#rule",
+        "#rule=vote",
         "#decide",
         "#decide=voting",
         "#decide=7",

@@ -45,6 +45,7 @@ pub(super) fn of_place(page: &Page) -> String {
     let role = match page.activity {
         ActivityRef::Puzzle(_) => return puzzle.unwrap_or_default(),
         ActivityRef::Practice(round) => return append_locks(&round.source().fragment(), page.visitor.locks),
+        ActivityRef::Rule(sheet) => return append_locks(&sheet.fragment(), page.visitor.locks),
         ActivityRef::Loading(lesson) => &Role::Lesson(lesson.clone()),
         ActivityRef::Connecting => &Role::Live,
         ActivityRef::Run(_, role) => role,

@@ -61,6 +61,7 @@ pub(super) fn write(page: &Page) -> Bookmark {
         typed: page.screen.field.input.clone(),
         puzzle: page.puzzles().map(|open| open.bookmark(page.lesson().map_or(0, |lesson| lesson.at().step))),
         round: page.practice().map(|round| round.state().clone().into()),
+        run_of_rule: page.rule_sheet().and_then(|sheet| sheet.watched()),
         shows_result_codes: page.screen.library_tab() == Some(LibraryTab::Teaching),
         ..Bookmark::default()
     };
@@ -133,6 +134,7 @@ pub(super) fn describe(activity: ActivityRef) -> Kind {
         ActivityRef::Connecting => return Kind::Live,
         ActivityRef::Puzzle(_) => return Kind::Puzzles,
         ActivityRef::Practice(_) => return Kind::Decide,
+        ActivityRef::Rule(_) => return Kind::WrittenRule,
     };
     match role {
         Role::FreePlay => Kind::FreePlay,
@@ -157,7 +159,7 @@ fn find_role(kind: &Kind) -> Option<Role> {
         Kind::Mistake(number) => Role::Story(Story::Mistake(*number)),
         Kind::Solution => Role::Story(Story::Solution),
         Kind::Live => Role::Live,
-        Kind::Course | Kind::Puzzles | Kind::Decide => return None,
+        Kind::Course | Kind::Puzzles | Kind::Decide | Kind::WrittenRule => return None,
     })
 }
 

@@ -38,6 +38,7 @@ impl Model {
             Activity::Run(_, Role::Story(Story::Scenario(_) | Story::Mistake(_) | Story::Solution))
                 | Activity::Puzzle(_)
                 | Activity::Practice(_)
+                | Activity::Rule(_)
         ) && (self.place.activity.is_own() || !autosave::needs_saving(&self.page()));
         if !is_glance && !self.place.may_leave() {
             // The storage is full or forbidden, so the visitor has to choose.
@@ -53,7 +54,9 @@ impl Model {
             self.page().lesson().filter(|lesson| lesson.is_loaded()).map(|lesson| lesson.at().step)
         {
             self.with_lesson(|lesson, run, cx| steps::begin_step(lesson, run, cx, step));
-        } else if self.page().role().is_some_and(|role| role.is_mistake() || role.is_solution()) {
+        } else if self.page().role().is_some_and(|role| role.is_mistake() || role.is_solution())
+            || self.visit.shows_written_rule()
+        {
             self.with_run(notes::open_at_first);
         }
         true
@@ -94,8 +97,11 @@ fn open_fresh(model: &mut Model, mut activity: Activity) {
         !kind.is_own() && !before.is_own() && (kind == before || is_story(&kind) && is_story(&before));
     let is_from_figure_2 = figure_2::find_open_row(model.place.screen.library_tab()).is_some();
     let came_from = if is_sequel && !is_from_figure_2 { came_from } else { Some(id) };
-    // A lecture goes on in a case's mistake, in a puzzle's run, and on a presenter's detour to another of the same kind.
-    let is_part_of_item = matches!(kind, Kind::Mistake(_)) || before == Kind::Puzzles && kind == Kind::Course;
+    // A lecture goes on in a case's mistake, in a puzzle's or a rule's run, and on a presenter's detour to another of the
+    // same kind.
+    let is_part_of_item = matches!(kind, Kind::Mistake(_))
+        || before == Kind::Puzzles && kind == Kind::Course
+        || model.page().rule_sheet().is_some_and(|sheet| sheet.watched() == Some(model.visit.next_place()));
     let is_detour = is_sequel && model.surface.is_presenting && kind != Kind::Decide;
     if let Some(run) = activity.run_mut().filter(|run| run.name.is_empty()) {
         run.name = model.visitor.saved_runs.new_name(model.place.activity.run().map(|open| &*open.name));

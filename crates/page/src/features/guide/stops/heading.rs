@@ -121,6 +121,7 @@ fn name_way_back(page: &Page) -> (Phrase, Phrase) {
         Some(Kind::Course) => (phrase!("back.lesson"), phrase!("back.lesson.short")),
         Some(Kind::Puzzles) => (phrase!("puzzle.back"), phrase!("back.puzzle.short")),
         Some(Kind::Decide) => (phrase!("decide.back"), phrase!("decide.back.short")),
+        Some(Kind::WrittenRule) => (phrase!("written.back"), phrase!("written.back.short")),
         Some(Kind::Live) => (phrase!("back.live"), phrase!("live.real_servers")),
     }
 }

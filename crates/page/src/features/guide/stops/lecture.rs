@@ -11,6 +11,7 @@ use crate::features::lessons::place::AnswerState;
 use crate::features::lessons::state::LoadState;
 use crate::features::puzzles::state::Disclosure;
 use crate::features::story::notes;
+use crate::features::write_the_rule::state::Outcome;
 use crate::lesson::data::Part;
 use crate::model::action::{Action, PageAction};
 use crate::model::layout::LibraryTab;
@@ -106,6 +107,9 @@ fn list_question_and_answer(page: &Page, position: usize) -> Vec<Stop<Action>> {
     let of_case = page.practice().and_then(|round| round.asked()).map(|asked| asked.disclosure);
     let is_answered = match of_case.or(page.puzzles().map(|open| open.progress())) {
         Some(disclosure) => disclosure != Disclosure::Hidden,
+        None if let Some(sheet) = page.rule_sheet() => {
+            *sheet.outcome(&page.visitor.course) != Outcome::Unchecked
+        }
         None => page
             .lesson()
             .is_some_and(|open| open.at().answer != AnswerState::Open || open.at().reached.is_some()),

@@ -15,7 +15,7 @@ fn run(tab: &mut Tab, line: &str) {
 #[test]
 fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
     // No tool opens without a run, and these real servers never answer.
-    let without_run = ["a puzzle", "a round", "real servers"];
+    let without_run = ["a puzzle", "a round", "a rule", "real servers"];
     for entrance in list_entrances().into_iter().filter(|it| !without_run.contains(&it.name)) {
         let mut tab = Tab::open("");
         tab.model.surface.is_small = true;

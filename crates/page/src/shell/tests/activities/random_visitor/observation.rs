@@ -53,7 +53,7 @@ impl Activity {
         let (run, role) = match model.activity() {
             PageActivity::Run(run, role) => (run, role),
             PageActivity::Loading(_) | PageActivity::Connecting => return Activity::Loading,
-            PageActivity::Puzzle(_) => return Activity::Puzzle,
+            PageActivity::Puzzle(_) | PageActivity::Rule(_) => return Activity::Puzzle,
             PageActivity::Practice(_) => return Activity::Practice,
         };
         match role {
