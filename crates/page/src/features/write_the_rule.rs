@@ -16,6 +16,7 @@ use crate::model::activity::{Activity, Role, Story};
 use crate::model::context::{Context, Request};
 use crate::model::notice::Notice;
 use crate::model::run::Run;
+use crate::raft::Time;
 use crate::recording::{Player, Recording};
 use crate::timeline::seek::BEGINNING;
 use crate::words::language::phrase;
@@ -125,11 +126,12 @@ fn record(cx: &mut Context, progress: RuleProgress) {
 fn watch(sheet: &mut RuleSheet, cx: &mut Context) {
     let Outcome::Answered { answer, .. } = sheet.outcome(&cx.visitor.course) else { return };
     let Answer::Unsafe(story) = &**answer else { return };
-    let opened =
-        Recording::of_text(&story.script).ok().and_then(|(run, end)| Some((Player::open(run).ok()?, end)));
-    let Some((player, end)) = opened else {
-        cx.screen.notice = Some(Notice { text: phrase!("decide.story.failed").to_string(), offer: None });
-        return;
+    let (player, end) = match open_player(&story.script) {
+        Ok(opened) => opened,
+        Err(why) => {
+            let text = phrase!("written.unplayable", why = why).to_string();
+            return cx.screen.notice = Some(Notice { text, offer: None });
+        }
     };
     let mut run = Box::new(Run::new(player));
     run.timeline.restore(BEGINNING, end);
@@ -137,6 +139,11 @@ fn watch(sheet: &mut RuleSheet, cx: &mut Context) {
     subject::keep_comments(&mut run, &story.script);
     sheet.watched = Some(cx.visit.next_place());
     cx.request(Request::Open(Activity::Run(run, Role::Story(Story::Demo))));
+}
+
+fn open_player(script: &str) -> Result<(Player, Time), String> {
+    let (recording, end) = Recording::of_text(script)?;
+    Ok((Player::open(recording).map_err(|why| why.to_string())?, end))
 }
 
 fn limit_length(text: &str) -> String {

@@ -111,6 +111,11 @@ async fn check_practice(page: &Page, screen: &Screen) -> Vec<String> {
     page.click_button("Grant").await;
     page.wait_until("document.querySelector('[data-marked=wrong]')").await;
     violations.extend(violations_in(page, ".decide", &format!("{}, a verdict", screen.name)).await);
+    page.eval::<()>("location.hash = '#rule=accept&text=false'", vec![]).await;
+    page.wait_until("document.querySelector('.write-rule textarea')").await;
+    page.click_button("Check my rule").await;
+    page.wait_until("document.querySelector('[data-rule-answer=differs]')").await;
+    violations.extend(violations_in(page, ".write-rule", &format!("{}, a written rule", screen.name)).await);
     page.run_palette_command("lessons and challenges").await;
     page.click_button("Practice").await;
     page.wait_until("document.querySelector('.practice [data-mastery], [data-mode=present] .practice')")

@@ -50,3 +50,4 @@ mod story;
 mod touch;
 mod tour;
 mod what_if;
+mod write_the_rule;

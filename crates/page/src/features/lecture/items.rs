@@ -9,7 +9,7 @@ use crate::features::lessons::state::LoadState;
 use crate::features::runs::autosave;
 use crate::features::runs::state::show_name;
 use crate::features::story::find_way_back;
-use crate::features::write_the_rule::state::name_rule;
+use crate::features::write_the_rule::state::{name_rule, write_fragment};
 use crate::model::activity::{Role, Story};
 use crate::model::page::{ActivityRef, Page};
 use crate::model::route::{Route, Target};
@@ -108,7 +108,7 @@ pub fn find_shown(page: &Page) -> Option<Item> {
 fn find_open(page: &Page) -> Option<Item> {
     let address = match page.activity {
         ActivityRef::Puzzle(puzzles) => puzzles.fragment(),
-        ActivityRef::Rule(sheet) => sheet.fragment_to_share(&page.visitor.course),
+        ActivityRef::Rule(sheet) => write_fragment(sheet.rule(), Some(sheet.text(&page.visitor.course))),
         ActivityRef::Practice(round) => Source::Single(round.shown()?.case.number).fragment(),
         ActivityRef::Loading(lesson) | ActivityRef::Run(_, Role::Lesson(lesson)) => match lesson.puzzle() {
             Some(puzzles) => puzzles.fragment(),

@@ -106,7 +106,7 @@ impl RuleSheet {
 
     /// Returns the place's address. A draft stays out of it.
     pub(crate) fn fragment(&self) -> String {
-        write_fragment(self.rule, self.other_text.as_deref().filter(|text| !text.is_empty()))
+        write_fragment(self.rule, self.other_text.as_deref())
     }
 
     /// Returns an address that opens the text in the field for anybody.

@@ -50,7 +50,7 @@ fn a_draft_and_a_solved_rule_are_kept_and_a_late_answer_is_dropped() {
 
 #[test]
 fn the_draft_with_more_edits_stays_in_a_merge() {
-    let stored = "# Progress in the lessons of Raftarium\ndraft win 17 (votes%20%3E%202)\nwrote win\n";
+    let stored = include_str!("../../../../../../tests/specimens/written-rule.txt");
     let mut progress = Progress::read(&stored.replace("17 (votes", "3 (servers"));
     progress.take(stored).unwrap();
     progress.take(&stored.replace("17 (votes", "5 (servers")).unwrap();
