@@ -212,6 +212,11 @@ impl Parser<'_> {
         let distances = self.names.iter().map(|name| (osa_distance(word, &fold(name.word())), name.word()));
         match distances.min() {
             Some((distance, meant)) if distance <= word.len() / 3 => mistake.suggest(meant),
+            _ if let Some(name) =
+                self.names.iter().find(|name| word.starts_with(name.word()) && **name != Name::Log) =>
+            {
+                mistake.suggest(name.word())
+            }
             _ => mistake,
         }
     }
@@ -283,7 +288,7 @@ impl Parser<'_> {
         let mut arguments = vec![owner];
         if self.is_at(&["("]) && !self.peek(0).begins_line {
             // An unknown method, such as `map`, is the cause of whatever is wrong with its closure.
-            if self.peek(1).is("|") || self.peek(2).is("=>") {
+            if self.peek(1).is("|") || self.peek(2).is("=>") || self.peek(3).is("|") {
                 return Err(unknown);
             }
             arguments.extend(self.bracketed(")")?);

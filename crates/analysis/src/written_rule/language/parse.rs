@@ -138,7 +138,9 @@ impl Parser<'_> {
     fn take_variable(&mut self) -> Result<Option<String>, Mistake> {
         let declarers = (0..).take_while(|at| DECLARERS.iter().any(|word| self.peek(*at).is(word))).count();
         let variable = self.peek(declarers).clone();
-        let sign = self.peek(declarers + 1);
+        // Rust, TypeScript and Python put a type after the name.
+        let annotation = if self.peek(declarers + 1).is(":") { 2 } else { 0 };
+        let sign = self.peek(declarers + annotation + 1);
         if !variable.is_word() || !(sign.is("=") || sign.is(":=")) {
             return Ok(None);
         }
@@ -151,7 +153,7 @@ impl Parser<'_> {
                 Err(Mistake::new(variable.span, Problem::Redefined))
             };
         }
-        self.position += declarers + 2;
+        self.position += declarers + annotation + 2;
         Ok(Some(variable.text))
     }
 

@@ -84,7 +84,7 @@ fn each_language_means_the_same() {
             "if args.Term < rf.currentTerm {\n return false\n}\nreturn true",
             "if term < currentTerm:\n  return False\nelif term == currentTerm:\n  return True\nelse:\n  return True",
             "stale := term < currentTerm\nreturn !stale",
-            "const stale = term < currentTerm; /* so */ return stale ? false : true;",
+            "const stale: boolean = term < currentTerm; /* so */ return stale ? false : true;",
             "False if term < currentTerm else True",
         ],
         &[
@@ -159,6 +159,7 @@ fn a_doubtful_form_is_asked_about() {
     check("term = currentTerm", "=", Problem::UnknownOperator, &["=="]);
     check("term ≥ curentTerm", "curentTerm", unknown(), &["currentTerm"]);
     check("N > myLastLogIndex", "myLastLogIndex", unknown(), &["len(log)"]);
+    check("term > currentTerm // 1\n&& N > 1", "//", Problem::Slashes, &[]);
     check("N > servers // term", "//", Problem::Slashes, &[]);
     check("N > servers * 0.5", "0.5", Problem::Fraction, &[]);
     check("N > ceil(servers / 2 + 1)", "ceil(servers / 2 + 1)", Problem::Rounding, &[]);

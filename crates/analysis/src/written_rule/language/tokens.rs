@@ -71,10 +71,14 @@ pub(super) fn split(text: &str, names: &[Name]) -> Result<Vec<Token>, Mistake> {
         let mut is_comment = first == '#';
         if let Some(after) = rest.strip_prefix("//") {
             let may_divide = !begins_line && tokens.last().is_some_and(Token::ends_operand);
-            if may_divide && begins_with_name(after, names) {
+            is_comment = !(may_divide && begins_with_divisor(after));
+            // After anything but a number of servers, `// 2` may just as well number a line.
+            let is_count =
+                |token: &Token| [")", "servers", "votes", "copies", "length"].iter().any(|it| token.is(it));
+            let is_doubtful = !is_comment && !tokens.last().is_some_and(is_count);
+            if is_doubtful || may_divide && begins_with_name(after, names) {
                 return Err(Mistake::new(offset_of(rest)..offset_of(after), Problem::Slashes));
             }
-            is_comment = !(may_divide && begins_with_divisor(after));
         }
         if is_comment {
             rest = rest.trim_start_matches(|it| it != '\n');
@@ -147,6 +151,8 @@ fn simplify(character: char) -> char {
         '−' | '–' | '—' => '-',
         '×' | '·' => '*',
         '÷' => '/',
+        '⌊' => '(',
+        '⌋' => ')',
         '【' => '[',
         '】' => ']',
         '《' => '<',
