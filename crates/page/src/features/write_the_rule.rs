@@ -136,7 +136,7 @@ fn watch(sheet: &mut RuleSheet, cx: &mut Context) {
     let mut run = Box::new(Run::new(player));
     run.timeline.restore(BEGINNING, end);
     run.name = cx.visitor.saved_runs.unique_name(&phrase!("written.run", rule = sheet.title()).to_string());
-    subject::keep_comments(&mut run, &story.script);
+    subject::keep_comments(&mut run.branches, &story.script);
     sheet.watched = Some(cx.visit.next_place());
     cx.request(Request::Open(Activity::Run(run, Role::Story(Story::Demo))));
 }
