@@ -17,13 +17,13 @@ pub(super) fn view(field: &NodeRef, text: &str, mistake: Option<&Mistake>, send:
     let oninput = send.reform(|event: InputEvent| {
         RuleAction::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
     });
-    let onkeydown = send.filter_reform(|event: KeyboardEvent| {
-        let is_sent = event.key() == "Enter" && !event.shift_key() && !event.is_composing();
-        is_sent.then(|| {
+    let check = send.reform(|()| RuleAction::Check.into());
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.shift_key() && !event.is_composing() {
             event.prevent_default();
-            RuleAction::Check.into()
-        })
-    });
+            check.emit(());
+        }
+    };
     let copy = match mistake.map(|mistake| mistake.span.clone()) {
         Some(span) => {
             html! { <>{ &text[..span.start] }<mark>{ &text[span.clone()] }</mark>{ &text[span.end..] }</> }
@@ -71,7 +71,12 @@ pub(super) fn list_names(field: &NodeRef, rule: Rule, send: &Callback<Msg>) -> H
 
 fn insert_button(field: &NodeRef, word: &'static str, send: &Callback<Msg>) -> Html {
     let field = field.clone();
-    let onclick = send.filter_reform(move |_| Some(RuleAction::Type(insert(&field.cast()?, word)?).into()));
+    let send = send.clone();
+    let onclick = move |_: MouseEvent| {
+        if let Some(text) = field.cast().and_then(|field| insert(&field, word)) {
+            send.emit(RuleAction::Type(text).into());
+        }
+    };
     // The field keeps the focus, so that a phone's keyboard stays open.
     let onmousedown = |event: MouseEvent| event.prevent_default();
     html! { <button class="rule-word" translate="no" {onclick} {onmousedown}>{ word }</button> }
