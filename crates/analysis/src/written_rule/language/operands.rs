@@ -62,6 +62,11 @@ impl Parser<'_> {
                 node = self.quoted_term(node, start)?;
             } else if self.is_at(&["["]) {
                 let index = self.bracketed("]")?;
+                if node.operation == Operation::Name(Name::Entries) && self.names.contains(&Name::NewTerm) {
+                    self.take(&["."]);
+                    self.take(&["term"]);
+                    return Err(Mistake::new(self.since(start), Problem::UnknownMember).suggest("newTerm"));
+                }
                 node = self.entry(&node, index, start)?;
             } else if self.is_at(&[".", "?."]) {
                 node = self.member(node, start)?;
@@ -150,7 +155,8 @@ impl Parser<'_> {
                 owners.push("this".into());
             }
         }
-        if typed == "n" && self.names.contains(&Name::N) && self.names.contains(&Name::Servers) {
+        let is_index = self.text[..start].ends_with('[') || self.text[..start].ends_with("get(");
+        if typed == "n" && !is_index && self.names.contains(&Name::N) && self.names.contains(&Name::Servers) {
             return Err(Mistake::new(self.since(start), Problem::SmallN).suggest("N").suggest("servers"));
         }
         let word = word.strip_prefix("get").unwrap_or(&word);
@@ -272,7 +278,8 @@ impl Parser<'_> {
                 return Some(self.logic(Operation::Not, vec![node], start));
             }
             "last" | "back" | "getlast" if node.operation == Operation::Name(Name::Log) => {
-                return Some(Err(Mistake::new(span, Problem::CountsFromZero).suggest("log[len(log)]")));
+                let length = Node::leaf(node.operation, Type::Number, span);
+                return Some(self.entry(&node, vec![length], start));
             }
             _ => return None,
         }
@@ -285,10 +292,13 @@ impl Parser<'_> {
         let may_be_missing = self.advance().is("?.") && owner.value_type == Type::Entry;
         let unknown = self.mistake(Problem::UnknownMember);
         let member = fold(&self.advance().text);
+        if ["issomeand", "isnoneor", "mapor"].contains(&member.as_str()) {
+            return self.apply_closure(owner, &member, start);
+        }
         let mut arguments = vec![owner];
         if self.is_at(&["("]) && !self.peek(0).begins_line {
             // An unknown method, such as `map`, is the cause of whatever is wrong with its closure.
-            if self.peek(1).is("|") || self.peek(2).is("=>") || self.peek(3).is("|") {
+            if self.peek(1).is("|") || self.peek(2).is("=>") {
                 return Err(unknown);
             }
             arguments.extend(self.bracketed(")")?);
@@ -299,6 +309,25 @@ impl Parser<'_> {
             node.value_type = Type::NumberOrNull;
         }
         Ok(node)
+    }
+
+    /// Parses the arguments of Rust's `is_some_and`, `is_none_or` or `map_or`.
+    fn apply_closure(&mut self, option: Node, method: &str, start: usize) -> Parsed {
+        self.expect("(")?;
+        let mut default = constant(Value::Bool(method == "isnoneor"), Type::Bool, self, start);
+        if method == "mapor" {
+            default = self.nested(Self::expression)?;
+            self.expect(",")?;
+        }
+        self.expect("|")?;
+        self.take(&["&"]);
+        let parameter = self.advance().text;
+        self.expect("|")?;
+        self.variables.push((parameter, option.clone()));
+        let body = self.nested(Self::expression)?;
+        self.variables.pop();
+        self.expect(")")?;
+        self.choose(option, body, default, start)
     }
 
     /// Parses Python's `["term"]`.

@@ -215,7 +215,7 @@ impl Parser<'_> {
         Ok(first)
     }
 
-    fn choose(&self, condition: Node, then: Node, otherwise: Node, start: usize) -> Parsed {
+    pub fn choose(&self, condition: Node, then: Node, otherwise: Node, start: usize) -> Parsed {
         let is_condition = then.value_type == Type::Bool || otherwise.value_type == Type::Bool;
         let convert = if is_condition { Self::as_condition } else { Self::as_number };
         let operands = vec![self.as_condition(condition)?, convert(self, then)?, convert(self, otherwise)?];

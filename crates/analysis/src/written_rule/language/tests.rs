@@ -94,12 +94,14 @@ fn each_language_means_the_same() {
             "voted_for in (None, candidate_id)",
             "not voted_for not in [None, candidate_id]",
             "self.voted_for.is_none() || self.voted_for == Some(req.candidate_id)",
+            "self.voted_for.is_none_or(|id| id == args.candidate_id)",
             "!votedFor || votedFor === candidateId",
             "!votedFor.has_value() || *votedFor == candidateId",
             "votedFor == null || votedFor.equals(candidateId)",
         ],
         &[
             "lastLogTerm > log[len(log)].term || lastLogTerm == log[len(log)].term && lastLogIndex >= len(log)",
+            "(last_log_term, last_log_index) >= (self.log.last().map_or(0, |e| e.term), self.log.len() as u64)",
             "(lastLogTerm, lastLogIndex) >= (log[len(log)]['term'], len(log))",
             "let mine = log.get(log.size()).getTerm();\nlastLogTerm != mine ? lastLogTerm > mine : lastLogIndex >= log.length",
             "let mine = if log.is_empty() { 0 } else { log[log.len() as usize].term };\n(lastLogTerm, lastLogIndex) >= (mine, log.len())",
@@ -114,7 +116,12 @@ fn each_language_means_the_same() {
             "term is not currentTerm",
             "term ≠ currentTerm",
         ],
-        &["N <= len(log) && log[N].term == term", "log[N]?.term === term", "log[N] && log[N].term == term"],
+        &[
+            "N <= len(log) && log[N].term == term",
+            "log[N]?.term === term",
+            "log.get(n).is_some_and(|e| e.term == term)",
+            "log[N] && log[N].term == term",
+        ],
         &["log[N].term > 0 && false", "t := log[N].term\nreturn false"],
     ];
     for group in groups {
@@ -147,6 +154,7 @@ fn a_doubtful_form_is_asked_about() {
     check("lastLogIndex >= log.length-1", "log.length-1", Problem::CountsFromZero, &["len(log)"]);
     check("log[-1].term > 0", "-1", Problem::CountsFromZero, &["len(log)"]);
     check("log[prevLogIndex - 1].term > 0", "prevLogIndex - 1", Problem::CountsFromZero, &["prevLogIndex"]);
+    check("args.Entries[N-1].Term > 0", "args.Entries[N-1].Term", Problem::UnknownMember, &["newTerm"]);
     check("!term == currentTerm", "term", Problem::ExpectedCondition, &[]);
     check(
         "votedFor is null or candidateId",
@@ -183,7 +191,7 @@ fn an_explanation_has_the_parts_that_were_evaluated() {
 fn no_text_causes_a_panic() {
     let pieces = "term N log entries votedFor newTerm alreadyCounted null 0 1 4294967295 log[N] log[N].term len( \
         min( ceil( ( ) [ ] { } , . ?. ? : ; ! - + * / // /* % >> == < ≥ && || not in is if else return x x= rf. \
-        .len() .unwrap() .get( é ＜ \" # as";
+        .len() .unwrap() .get( .map_or(0,|x| .last() é ＜ \" # as";
     let pieces: Vec<&str> = pieces.split(' ').chain(["\n"]).collect();
     let mut random = Pcg32::seed_from_u64(1);
     let mut accepted = 0;
