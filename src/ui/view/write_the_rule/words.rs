@@ -21,9 +21,8 @@ pub(super) fn describe_rule(rule: Rule) -> (Phrase, Phrase, &'static str) {
 
 /// Says how to write a rule, and where the languages differ.
 pub(super) fn describe_language(rule: Rule) -> String {
-    let division = rule.names().contains(&Name::Servers).then(|| phrase!("written.language.division"));
     let log = rule.names().contains(&Name::Log).then(|| phrase!("written.language.log"));
-    join_sentences([Some(phrase!("written.language")), division, log].into_iter().flatten())
+    join_sentences([phrase!("written.language"), phrase!("written.language.division")].into_iter().chain(log))
 }
 
 pub(super) fn explain_name(rule: Rule, name: Name) -> Phrase {
