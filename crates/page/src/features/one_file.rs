@@ -4,9 +4,6 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::model::notice::Notice;
-use crate::model::screen::Screen;
-
 /// What makes one file differ from the page that saves it. The default is the plain file.
 ///
 /// Files with equal contents that one site has saved share their stored work, wherever they are moved. Other files don't.
@@ -26,10 +23,4 @@ impl Contents {
     pub fn file_name(&self) -> String {
         format!("{}.html", if self.title.is_empty() { "raftarium" } else { &self.title })
     }
-}
-
-/// Shows how far the saving has come, or how it has ended. An open dialog covers the notice, and shows the status.
-pub(crate) fn show_status(screen: &mut Screen, text: String) {
-    screen.status.clone_from(&text);
-    screen.notice = Some(Notice { text, offer: None });
 }

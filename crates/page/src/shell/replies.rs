@@ -1,7 +1,6 @@
 //! Applies a reply if its ticket is still valid. A reply never ends a job, but it can lead to an action that does.
 
 use crate::features::lessons::course::{loading, progress_file, students};
-use crate::features::one_file;
 use crate::features::puzzles;
 use crate::features::real_servers::state::LiveReport;
 use crate::features::screen;
@@ -82,7 +81,11 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::ProgressFile(text) => model.with_course(|course, cx| progress_file::import(course, cx, &text)),
         Reply::Student(student) => students::receive(&mut model.visitor.course, *student),
         Reply::FileSaved(status) => model.place.screen.status = status,
-        Reply::OneFile(status) => one_file::show_status(&mut model.place.screen, status),
+        Reply::OneFile(status) => {
+            // An open dialog covers the notice, and shows the status.
+            model.place.screen.status.clone_from(&status);
+            model.place.screen.notice = Some(Notice { text: status, offer: None });
+        }
         Reply::LectureStatus(status) => model.place.lecture.set_status(status),
         Reply::Copied(is_done)
             if let Some(open) =
