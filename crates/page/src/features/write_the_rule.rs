@@ -34,7 +34,7 @@ pub fn open(cx: &mut Context, rule: Rule, linked: Option<&str>) {
         linked => linked,
     };
     if !cx.surface.asks_class() {
-        sheet.check_unless_empty(cx);
+        sheet.check_unless_empty(&cx.visitor.course);
     }
     cx.request(Request::Open(Activity::Rule(Rc::new(sheet))));
 }
@@ -52,7 +52,7 @@ pub fn update(sheet: &mut RuleSheet, cx: &mut Context, action: RuleAction) {
         }
         RuleAction::ShowDraft => {
             sheet.other_text = None;
-            sheet.check_unless_empty(cx);
+            sheet.check_unless_empty(&cx.visitor.course);
         }
         RuleAction::ReplaceDraft => {
             if let Some(text) = sheet.other_text.take() {
@@ -83,7 +83,7 @@ pub fn turn(sheet: &mut RuleSheet, cx: &mut Context, direction: Direction) {
     match (direction, sheet.outcome(&cx.visitor.course)) {
         (Direction::Onward, Outcome::Checking(_)) => {}
         (Direction::Onward, Outcome::Unchecked | Outcome::Answered { is_outdated: true, .. }) if has_text => {
-            sheet.check_unless_empty(cx)
+            sheet.check_unless_empty(&cx.visitor.course)
         }
         (Direction::Onward, Outcome::Answered { answer, is_outdated: false })
             if matches!(**answer, Answer::Unsafe(_)) && sheet.watched.is_none() =>
@@ -99,7 +99,7 @@ pub fn turn(sheet: &mut RuleSheet, cx: &mut Context, direction: Direction) {
 pub(crate) fn enter_in_lecture(sheet: &mut RuleSheet, cx: &Context, shows_answer: bool) {
     sheet.outcome = Outcome::Unchecked;
     if shows_answer {
-        sheet.check_unless_empty(cx);
+        sheet.check_unless_empty(&cx.visitor.course);
     }
 }
 

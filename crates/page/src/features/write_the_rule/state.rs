@@ -7,8 +7,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use crate::base::direction::Direction;
 use crate::features::lessons::course::Course;
 use crate::features::script::link;
-use crate::model::activity::PlaceId;
-use crate::model::context::Context;
+use crate::stored::tab::PlaceId;
 use crate::words::language::{Phrase, phrase};
 use crate::written_rule::{Answer, Expression, Mistake, Rule};
 
@@ -120,8 +119,8 @@ impl RuleSheet {
         self.watched = None;
     }
 
-    pub(super) fn check_unless_empty(&mut self, cx: &Context) {
-        let text = self.text(&cx.visitor.course);
+    pub(super) fn check_unless_empty(&mut self, course: &Course) {
+        let text = self.text(course);
         if !text.trim().is_empty() {
             self.check(text.into());
         }
