@@ -56,14 +56,25 @@ pub(super) fn Offline(Props { is_open }: &Props) -> Html {
             });
         });
     });
+    let node = use_node_ref();
+    let part = node.clone();
+    let reveal = move || {
+        // It is at the end of the menu, where a small window has no room for the sentence.
+        if let Some(part) = part.cast::<Element>().filter(|part| part.has_attribute("open")) {
+            part.scroll_into_view_with_bool(false);
+        }
+    };
+    let on_change = reveal.clone();
+    use_effect_with(*readiness, move |_| on_change());
     let on_unfold = complete.clone();
     let ontoggle = move |event: Event| {
         if event.target_unchecked_into::<Element>().has_attribute("open") {
+            reveal();
             on_unfold.emit(());
         }
     };
     html! {
-        <details open={*is_open} {ontoggle}>
+        <details ref={node} open={*is_open} {ontoggle}>
             <summary autofocus={*is_open}>{ phrase!("offline.title").text() }</summary>
             <p role="status">{ readiness.describe().text() }</p>
             if *readiness == Readiness::Incomplete {

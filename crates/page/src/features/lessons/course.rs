@@ -182,10 +182,10 @@ impl Course {
         has_name || !self.own_progress().is_empty()
     }
 
-    /// Returns today's challenge, once the date and the index are known.
+    /// Returns today's challenge, once the date and the index are known. Drafts have none.
     pub fn daily_challenge(&self) -> Option<&data::IndexEntry> {
         let LoadState::Here(index) = &self.index else { return None };
-        let today = self.review_state.today?;
+        let today = self.review_state.today.filter(|_| !self.has_drafts())?;
         let chosen = self.review_state.daily.as_ref().and_then(|it| it.strip_prefix(&format!("{today} ")));
         let chosen = index.challenges.iter().find(|listed| Some(listed.id.as_str()) == chosen);
         chosen.or_else(|| index.fitting_challenge(today, &self.progress))

@@ -6,7 +6,7 @@ use super::classroom::send;
 use super::*;
 use crate::features::one_file::Contents;
 use crate::features::share::dialog::describe_file;
-use crate::features::share::handout::{Audience, Handout, Opening};
+use crate::features::share::handout::{ATTACHED_RUN_PATH, Audience, Handout, Opening, read_attached_name};
 use crate::features::share::state::ShareAction;
 use crate::lesson::hand_out::Included;
 use crate::model::action::OpenAction;
@@ -75,6 +75,15 @@ fn a_file_from_a_file_keeps_its_lessons_and_regains_nothing() {
     assert_eq!(find_secrets(&students), [false; 3]);
     assert!(students.contains_key("challenge-mine.json"));
     assert!(save(&students, Audience::Teacher, None) == students);
+}
+
+#[test]
+fn a_run_that_is_too_large_for_a_link_is_attached_to_this_file_only() {
+    let run = Opening::Run { name: "Q&A #1".into(), text: "kill S3".into() };
+    let contents = Handout::new("Q&A", run, Audience::Teacher, None).to_contents(&Files::new()).unwrap();
+    assert_eq!(read_attached_name(&contents.address).unwrap(), "Q&A #1");
+    assert_eq!(contents.files[ATTACHED_RUN_PATH].as_deref(), Some("kill S3"));
+    assert_eq!(Handout::of_page(None).to_contents(&Files::new()).unwrap().files[ATTACHED_RUN_PATH], None);
 }
 
 #[test]
