@@ -56,10 +56,9 @@ pub(super) fn HomeworkForm(FormProps { lessons, challenges, is_open, drafts }: &
     let oninput =
         move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
     let homework = Homework { items: (*chosen).clone(), label: (*label).clone() };
+    let fragment = append_locks(&homework.fragment(), *locks);
     // A link can't name drafts, which are only in this browser.
-    let link = site::shared_url()
-        .filter(|_| drafts.is_none())
-        .map(|page| page + &append_locks(&homework.fragment(), *locks));
+    let link = site::shared_url().filter(|_| drafts.is_none()).map(|page| page + &fragment);
     html! {
         <details class="homework-form" open={*is_open}>
             <summary class="btn">{ phrase!("homework.set").text() }</summary>
@@ -79,7 +78,7 @@ pub(super) fn HomeworkForm(FormProps { lessons, challenges, is_open, drafts }: &
                 <input type="text" maxlength={MAX_LABEL_CHARS.to_string()} placeholder={phrase!("homework.name").text()} value={homework.label.clone()} {oninput} />
             </label>
             if !chosen.is_empty() {
-                { homework_files::view(Handout::of_homework(&homework.fragment(), *locks, drafts.clone())) }
+                { homework_files::view(Handout::of_homework(&fragment, *locks, drafts.clone())) }
                 if let Some(text) = link {
                     <CopyField label={phrase!("homework.link").text()} button={phrase!("share.copy_link").text()} {text} />
                 }

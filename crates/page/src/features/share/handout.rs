@@ -7,7 +7,6 @@ use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode
 
 use crate::features::lessons::drafts::LessonPreview;
 use crate::features::one_file::Contents;
-use crate::features::share::assignment::append_locks;
 use crate::lesson::course::Files;
 use crate::lesson::hand_out::Included;
 use crate::lesson::rendered::{self, Damaged};
@@ -64,11 +63,11 @@ impl Handout {
         Handout { title, opening, included, drafts }
     }
 
-    /// Describes the students' file of a homework. What the locks would only hide, it lacks.
+    /// Describes the students' file of a homework, whose fragment has these locks. It lacks what they would only hide.
     pub fn of_homework(fragment: &str, locks: Locks, drafts: Option<Rc<LessonPreview>>) -> Handout {
         Handout {
             title: phrase!("homework.title").to_string(),
-            opening: Opening::Address(append_locks(fragment, locks)),
+            opening: Opening::Address(fragment.into()),
             included: Included {
                 notes: false,
                 hints: !locks.has(Lock::Hints),

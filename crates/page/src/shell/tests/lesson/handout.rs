@@ -53,10 +53,10 @@ fn a_homework_has_the_teachers_challenge_without_what_is_locked() {
     let model = open_folder(CHALLENGE);
     for (locks, secrets) in [("hints,solutions", [false, false, false]), ("solutions", [false, true, false])]
     {
-        let handout =
-            Handout::of_homework("#homework=mine", Locks::read(locks), model.services.drafts.clone());
+        let fragment = format!("#homework=mine&locks={locks}");
+        let handout = Handout::of_homework(&fragment, Locks::read(locks), model.services.drafts.clone());
         let contents = handout.to_contents(files()).unwrap();
-        assert_eq!(contents.address, format!("#homework=mine&locks={locks}"));
+        assert_eq!(contents.address, fragment);
         let course = list_course(files(), &contents);
         assert_eq!(find_secrets(&course), secrets);
         assert!(course["index.json"].contains("\"mine\"") && course["index.json"].contains("\"elect-s3\""));
