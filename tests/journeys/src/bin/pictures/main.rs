@@ -159,13 +159,17 @@ async fn show_refused_entries(page: &Page) {
 
 /// Shows *Set homework* with two challenges, scrolled to the buttons that save it.
 async fn show_homework_form(page: &Page) {
+    const SHOW_LINK: &str = "const link = document.querySelector('.copy-field textarea');
+        link.value = link.value.replace(/^[^#]*/, 'https://example.org/raftarium/');
+        link.scrollIntoView({ block: 'center' })";
+    page.enter_line("pause").await;
     let _: Value = page.eval("location.hash = '#lessons'", vec![]).await;
     page.click_button("Teaching").await;
     page.click_element(".homework-form summary").await;
     for challenge in ["make-logs-differ", "break-the-restriction"] {
         page.click_element(&format!(".homework-form [value={challenge}]")).await;
     }
-    let _: Value = page.eval("document.querySelector('.copy-field').scrollIntoView(false)", vec![]).await;
+    let _: Value = page.eval(SHOW_LINK, vec![]).await;
 }
 
 async fn save_screenshot(page: &Page, name: &str) {
