@@ -78,7 +78,7 @@ fn join_pieces<'a>(first: &'a str, rest: impl Iterator<Item = Word<'a>>) -> Opti
 }
 
 /// Returns whether a code's checksum fits.
-fn is_whole(code: &str) -> bool {
+pub(super) fn is_whole(code: &str) -> bool {
     checklist::is_intact(code) || may_be_whole(code) && Code::read_bare(code).is_ok()
 }
 

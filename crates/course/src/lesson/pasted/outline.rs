@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use super::codes;
 use super::hand_ins::{self, MAX_DAMAGED};
-use crate::lesson::code::Code;
 use crate::lesson::hand_in::{HandIn, Unreadable};
 
 /// Stands for a code.
@@ -51,7 +50,7 @@ impl Outline {
     fn add_part(&mut self, text: &str, is_code: &dyn Fn(&str) -> bool) {
         let mut done = 0;
         for (Range { start, end }, code) in codes::find(text) {
-            let item = if Code::read_bare(&code).is_ok() {
+            let item = if codes::is_whole(&code) {
                 self.intact += 1;
                 Item::Nameless(code)
             } else if self.damaged <= MAX_DAMAGED && is_code(&code) {

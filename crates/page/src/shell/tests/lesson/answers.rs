@@ -157,11 +157,11 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
     };
     let mut model = open(Link::lesson("14-snapshots", None));
     let steps = model.open_lesson().lesson().unwrap().steps.len();
-    let step = (0..steps).find(|step| {
-        learn(&mut model, LessonAction::Step(*step));
-        question(&model).is_some()
+    let ask = (0..steps).find_map(|step| {
+        learn(&mut model, LessonAction::Step(step));
+        question(&model)
     });
-    let ask = question(&model).unwrap();
+    let ask = ask.unwrap();
     let id = model.open_lesson().step().unwrap().id.clone();
     let step_outcome = |model: &Model| model.visitor.course.progress().of("14-snapshots", &id);
 
@@ -179,7 +179,7 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
 
     let right = happened.iter().position(|happened| *happened).unwrap();
     let number = ask.choices[right].number().unwrap();
-    learn(&mut model, LessonAction::Step(step.unwrap()));
+    learn(&mut model, LessonAction::Again);
     learn(&mut model, LessonAction::Number(format!(" {number} ")));
     watch(&mut model);
     assert_eq!(model.open_lesson().at().answer, AnswerState::Told(Some(right), happened));
