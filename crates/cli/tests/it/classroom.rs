@@ -201,7 +201,7 @@ fn the_marks_overwrite_no_codes_and_need_known_challenges() {
     let file = tempfile::NamedTempFile::new().unwrap();
     let path = file.path().to_str().unwrap();
     for (text, homework, cause) in
-        [(CODE, "", "is no list of marks"), ("", "elect-s9", "no challenge “elect-s9”")]
+        [(CODE, "", "is no list of marks"), ("", "elect-s9", "no challenge or lesson “elect-s9”")]
     {
         std::fs::write(path, text).unwrap();
         let output = raftarium(&["verify", CODE, "--marks", path, "--homework", homework], "");
