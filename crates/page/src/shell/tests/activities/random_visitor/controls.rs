@@ -388,7 +388,7 @@ fn find_aim(action: &Action) -> Aim {
         }
         Action::Runs(RunsAction::Import)
         | Action::Lesson(LessonAction::Open(_) | LessonAction::OpenDaily) => Aim::Open,
-        Action::Practice(PracticeAction::Start(_)) => Aim::Open,
+        Action::Practice(PracticeAction::Start(_)) | Action::Rule(_) => Aim::Open,
         Action::Lecture(action) if matches!(**action, LectureAction::Present(_)) => Aim::Open,
         Action::Search(_) => Aim::Search,
         Action::Leave(_) | Action::Runs(RunsAction::Discard) => Aim::Leave,
