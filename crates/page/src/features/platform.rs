@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! the platform's page     has the object `API`, with the student's name, score and suspend data
-//!   └ index.html          the outer page, whose `session.js` keeps the session while the frame reloads
+//!   └ index.html          the outer page, whose `session.js` keeps the session, and `mirror.js` the student's storage
 //!       └ raftarium.html  the one file, whose storage belongs to the platform's id of the student
 //! ```
 //!

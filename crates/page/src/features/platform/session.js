@@ -103,4 +103,5 @@ frame.title = document.title;
 frame.allow = 'clipboard-write; fullscreen';
 frame.src = studentId ? `raftarium.html?storage=${encodeURIComponent(studentId)}` : 'raftarium.html';
 frame.addEventListener('load', () => frame.focus());
-document.body.append(frame);
+const mirroring = studentId ? window.mirrorStorage(studentId) : Promise.resolve();
+mirroring.catch(console.warn).then(() => document.body.append(frame));
