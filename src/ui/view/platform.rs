@@ -4,7 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::ui::browser::platform::save_package;
-use crate::ui::state::features::platform::state::Standing;
+use crate::ui::state::features::platform::state::{Platform, Standing};
 use crate::ui::state::features::share::handout::Handout;
 use crate::ui::state::model::reply::Reply;
 use crate::words::language::phrase;
@@ -14,6 +14,15 @@ use crate::words::with_gap;
 pub(crate) fn save_button(homework: Handout, reply: Callback<Reply>) -> Html {
     let onclick = move |_| spawn_local(save_package(homework.clone(), reply.clone()));
     html! { <button class="btn" {onclick}>{ phrase!("platform.save").text() }</button> }
+}
+
+/// Draws the way back to a package's homework. A platform's window has neither an address bar nor a Back button.
+pub(crate) fn homework_link(platform: &Platform) -> Html {
+    html! {
+        if let Some(homework) = platform.homework() {
+            <p class="row"><a class="btn primary" href={homework.fragment()}>{ phrase!("platform.resume").text() }</a></p>
+        }
+    }
 }
 
 /// Draws whether the platform has the score of the student with this name.

@@ -17,6 +17,7 @@ use crate::ui::state::model::page::Page;
 use crate::ui::view::backup;
 use crate::ui::view::lessons::homework::HomeworkForm;
 use crate::ui::view::lessons::{button, drafts, review, students};
+use crate::ui::view::platform;
 use crate::words::language::phrase;
 
 /// Draws one of the library's tabs from the course's index, once that index has loaded.
@@ -26,7 +27,9 @@ pub(crate) fn view(
     send: &Callback<Msg>,
 ) -> Html {
     match page.visitor.course.index() {
-        LoadState::Here(index) => html! { <div class="lesson-list">{ draw(index, page, send) }</div> },
+        LoadState::Here(index) => {
+            html! { <div class="lesson-list">{ platform::homework_link(&page.visitor.platform) }{ draw(index, page, send) }</div> }
+        }
         LoadState::Failed(why) => html! {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("course.lessons_didnt").text() }</h2>

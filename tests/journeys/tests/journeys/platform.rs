@@ -18,8 +18,8 @@ const CATCH_DOWNLOAD: &str = "const create = URL.createObjectURL, blobs = new Ma
         reader.onload = () => window.saved = reader.result;
         reader.readAsDataURL(blobs.get(this.href));
     }";
-/// Removes all that the package has left in the browser.
-const CHANGE_COMPUTER: &str = "sessionStorage.clear();
+/// Removes the package's local and session storage, as Moodle does after a login.
+const LOG_IN: &str = "sessionStorage.clear();
     Object.keys(localStorage).filter(key => !key.startsWith('server:')).forEach(key => localStorage.removeItem(key))";
 const PASTE: &str = "const field = document.querySelector('textarea[wrap=off]');
     field.value = arguments[0];
@@ -39,7 +39,7 @@ fn two_students_solve_a_saved_package_in_one_browser() {
         page.eval::<()>("open(arguments[0])", vec![json!(format!("{platform}?ann"))]).await;
         page.switch_to_window(1).await;
         enter_package(&page).await;
-        page.wait_for_text("has your score, <b>ann</b>: 0 of 100").await;
+        page.wait_for_text("has your score: 0 of 100 (<b>ann</b>)").await;
         assert_eq!(read_grade(&page, "ann").await, ["", "incomplete"]);
         time_out(&page, &["1", "2"]).await;
         page.wait_for_text("50 of 100").await;
@@ -50,7 +50,7 @@ fn two_students_solve_a_saved_package_in_one_browser() {
         // Bob gets nothing of hers. His save fails, and stays unconfirmed when another language reloads the frame.
         page.navigate(&format!("{platform}?bob")).await;
         enter_package(&page).await;
-        page.wait_for_text("has your score, <b>bob</b>: 0 of 100").await;
+        page.wait_for_text("has your score: 0 of 100 (<b>bob</b>)").await;
         assert_eq!(read_grade(&page, "ann").await, ["50", "incomplete"]);
         page.eval::<()>("top.isDown = true", vec![]).await;
         time_out(&page, &["1", "2"]).await;
@@ -61,7 +61,12 @@ fn two_students_solve_a_saved_package_in_one_browser() {
         page.wait_for_text("no ha confirmado").await;
         assert_eq!(read_grade(&page, "bob").await, ["", "incomplete"]);
 
-        // A reload of the platform's page sends what the browser has kept.
+        // His next visit sends what the browser has kept, and a reload changes nothing.
+        page.navigate(&format!("{platform}runtime.js")).await;
+        page.eval::<()>(LOG_IN, vec![]).await;
+        page.navigate(&format!("{platform}?bob")).await;
+        enter_package(&page).await;
+        page.wait_for_text("50 de 100").await;
         page.reload().await;
         enter_package(&page).await;
         page.wait_for_text("50 de 100").await;
@@ -69,10 +74,19 @@ fn two_students_solve_a_saved_package_in_one_browser() {
 
         // Ann finishes at another computer, where the network is away for a while.
         page.navigate(&format!("{platform}runtime.js")).await;
-        page.eval::<()>(CHANGE_COMPUTER, vec![]).await;
+        page.eval::<()>(LOG_IN, vec![]).await;
+        page.eval_async::<()>(
+            "indexedDB.deleteDatabase('raftarium').onsuccess = () => arguments[0](null)",
+            vec![],
+        )
+        .await;
         page.navigate(&format!("{platform}?ann")).await;
         enter_package(&page).await;
-        page.wait_for_text("has your score, <b>ann</b>: 50 of 100").await;
+        page.wait_for_text("has your score: 50 of 100 (<b>ann</b>)").await;
+        page.click_button("Back to your run").await;
+        page.click_button("Learn").await;
+        page.click_link("#homework=everybody-wins,elect-s3").await;
+        page.wait_for_text("50 of 100").await;
         page.send_shortcut("n").await;
         page.wait_until("document.querySelector('.lesson h2')?.innerText === 'Elect S3'").await;
         page.eval::<()>("top.isDown = true", vec![]).await;

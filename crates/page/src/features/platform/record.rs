@@ -48,20 +48,33 @@ impl Record {
         }
         let mut text = format!("{VERSION} {}", words.join(" "));
 
-        let mut codes: Vec<_> = solved.iter().map(|it| (it.item.to_string(), it.code.clone())).collect();
-        codes.retain(|(_, code)| code.is_some());
-        codes.sort_by_key(|(_, code)| code.as_ref().map(String::len));
-        let print = |count: usize| HandIn { sender: sender.clone(), items: codes[..count].to_vec() }.print();
-        let counts: Vec<usize> = (1..=codes.len()).collect();
-        let fitting = counts.partition_point(|count| text.len() + 1 + print(*count).len() <= MAX_CHARS);
-
-        let mut hand_in = String::new();
-        if fitting > 0 {
-            hand_in = print(fitting);
+        let room = MAX_CHARS.saturating_sub(text.len() + 1);
+        let (hand_in, fitting) = fit_hand_in(statuses, sender, room).unwrap_or_default();
+        if !hand_in.is_empty() {
             text += &format!(" {hand_in}");
         }
         Record { text, hand_in, left_out: solved.len() - fitting }
     }
+}
+
+/// Returns a hand-in of at most `room` letters, and its number of codes; `None` if it would have no code.
+///
+/// That is the whole hand-in if it fits, because the marks then have a column for what nobody has solved. Otherwise it has
+/// only the shortest codes.
+fn fit_hand_in(statuses: &[Status], sender: &Sender, room: usize) -> Option<(String, usize)> {
+    let print =
+        |items: &[(String, Option<String>)]| HandIn { sender: sender.clone(), items: items.to_vec() }.print();
+    let mut items: Vec<_> =
+        statuses.iter().map(|status| (status.item.to_string(), status.code.clone())).collect();
+    let whole = print(&items);
+    items.retain(|(_, code)| code.is_some());
+    if !items.is_empty() && whole.len() <= room {
+        return Some((whole, items.len()));
+    }
+    items.sort_by_key(|(_, code)| code.as_ref().map(String::len));
+    let counts: Vec<usize> = (1..=items.len()).collect();
+    let fitting = counts.partition_point(|count| print(&items[..*count]).len() <= room);
+    (fitting > 0).then(|| (print(&items[..fitting]), fitting))
 }
 
 /// Returns what a record's text says about these items.

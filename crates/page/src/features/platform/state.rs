@@ -141,6 +141,12 @@ impl Platform {
         session.begin_sending()
     }
 
+    /// Returns the homework that the platform grades; `None` without a platform.
+    pub fn homework(&self) -> Option<&Homework> {
+        let Connection::Open(session) = &self.0 else { return None };
+        Some(&session.homework)
+    }
+
     /// Returns what the student is told about this homework; `None` if it isn't that of a package.
     pub fn find_standing(&self, homework: &Homework) -> Option<Standing> {
         match &self.0 {

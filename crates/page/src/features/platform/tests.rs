@@ -18,7 +18,7 @@ use crate::lesson::homework::{Item, MAX_ITEMS};
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::model::reply::{Reply, Ticket};
-use crate::page_fixture::{in_new_tab, learn, serve_requested_files};
+use crate::page_fixture::{at_address, in_new_tab, learn, serve_requested_files};
 use crate::shell::model::{Model, StartupInput};
 
 const HOMEWORK: &str = "#homework=elect-s3,two-leaders,lesson:02-leader-election";
@@ -147,6 +147,7 @@ fn each_solution_is_committed_and_another_computer_continues() {
     assert_eq!((first.server.len(), first.standing()), (0, saved("0")));
     first.solve("elect-s3");
     assert_eq!((first.get(SCORE), first.get(STATUS)), ("33.33", "incomplete"));
+    assert_eq!(first.read_responses().unwrap().items.len(), 3, "the unsolved ones are listed too");
     first.answer(2);
 
     let mut second = Tab::open(&first.server, "");
@@ -252,6 +253,19 @@ fn the_longest_homework_fits_and_solutions_without_room_still_count() {
         let variant = Report { score: Score::FULL, record }.to_variant(Score::default(), 0);
         assert!(variant.required.iter().all(|(_, value)| value.len() <= 4096));
     }
+}
+
+#[test]
+fn a_record_of_version_1_opens() {
+    let record = include_str!("../../../../../tests/specimens/suspend-data-1.txt");
+    let homework = "#homework=everybody-wins,elect-s3,lesson:02-leader-election";
+    let mut model = at_address(homework);
+    let opening = Opening { homework: homework.into(), suspend_data: record.into(), ..Opening::default() };
+    learn(&mut model, Input::Platform(PlatformMsg::Opened(Box::new(opening))));
+    let statuses = list_statuses(model.page().lesson().unwrap().homework(), &model.page().visitor.course);
+    assert!(statuses[0].is_solved && statuses[0].code.is_some());
+    assert!(!statuses[1].is_solved);
+    assert_eq!(statuses[2].right_steps, ["nobody-leads-yet", "challenge"]);
 }
 
 #[test]
