@@ -72,6 +72,10 @@ fn main() {
         show_homework_form(&page).await;
         save_screenshot(&page, "homework").await;
 
+        open_fresh_page(&page, &SCREENS[0]).await;
+        show_saved_score(&page).await;
+        save_screenshot(&page, "platform").await;
+
         open_fresh_page(&page, &LECTURE_SCREEN).await;
         film_election(&page).await;
     });
@@ -170,6 +174,23 @@ async fn show_homework_form(page: &Page) {
         page.click_element(&format!(".homework-form [value={challenge}]")).await;
     }
     let _: Value = page.eval(SHOW_LINK, vec![]).await;
+}
+
+/// Shows a solved challenge whose score a learning platform has confirmed. The messages are those of a package's outer page.
+async fn show_saved_score(page: &Page) {
+    const HOMEWORK: &str = "#homework=everybody-wins,elect-s3";
+    const TELL: &str = "dispatchEvent(new CustomEvent('platform', { detail: JSON.stringify(arguments[0]) }))";
+    let opened = json!({ "opened": { "homework": HOMEWORK, "student_id": "1", "student_name": "Ann Lee", "credit": "credit",
+        "score": "", "suspend_data": "", "interaction_count": "0", "is_in_doubt": false } });
+    let _: Value = page.eval("location.hash = arguments[0]", vec![json!(HOMEWORK)]).await;
+    page.wait_for_text("Get two leaders elected").await;
+    let _: Value = page.eval(TELL, vec![opened]).await;
+    for key in ["1", "t", "2", "t", "Escape"] {
+        page.send_shortcut(key).await;
+    }
+    page.wait_for_text("Sending your work").await;
+    let _: Value = page.eval(TELL, vec![json!("saved")]).await;
+    page.wait_for_text("50 of 100").await;
 }
 
 async fn save_screenshot(page: &Page, name: &str) {
