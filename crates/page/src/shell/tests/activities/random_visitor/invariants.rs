@@ -15,6 +15,7 @@ use super::observation::{Observation, Place, Refuser, Run, Spot, Status};
 use super::replies::Reply;
 use super::session::Session;
 use super::step::{Aim, Intent, Step, Verb};
+use super::visit::Visit;
 
 pub use time::check_sentences;
 
@@ -66,6 +67,18 @@ fn require(
     details: impl FnOnce() -> String,
 ) -> Result<(), Violation> {
     if holds { Ok(()) } else { Err(Violation { summary: summary.into(), details: details() }) }
+}
+
+/// Takes steps that few random visits would take, with all files loaded, and checks one invariant.
+fn take_steps(invariant: u8, steps: &str) -> Observation {
+    let mut visit = Visit::new(Some(invariant));
+    for step in Step::parse_all(steps) {
+        assert!(visit.take(&step).is_some(), "`{step}` isn't offered");
+        visit.session.finish_loading();
+        visit.take(&Step::new(Verb::Frames, "0"));
+    }
+    assert!(visit.faults.is_empty(), "{:#?}", visit.faults);
+    visit.observation
 }
 
 /// One step, with the page before and after it.

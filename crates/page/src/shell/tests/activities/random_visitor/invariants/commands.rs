@@ -4,7 +4,7 @@ use super::super::observation::{Activity, Refuser, Run};
 use super::super::permissions::{find_prohibition, is_ruled_out_by_task};
 use super::super::session::Session;
 use super::super::step::{Aim, Step, Verb, first_word, spell};
-use super::{Change, Violation, require};
+use super::{Change, Violation, require, take_steps};
 use crate::recording::link::locks::Lock;
 
 /// Returns what forbids one of the step's statements; `None` if all are allowed.
@@ -150,4 +150,12 @@ pub fn check_prohibitions(change: &Change) -> Result<(), Violation> {
         require(is_kept_out, format!("{} escapes {prohibition}", change.path()), || change.show_both())?;
     }
     Ok(())
+}
+
+#[test]
+fn the_past_shows_no_command_that_was_entered_later() {
+    let lines = ["run 600ms", "kill S1 S2 S3", "run 100ms", "SET a 1", "add S6", "SET b 2", "run 500ms"];
+    let entered = lines.map(|line| format!("enter {line}\n")).concat();
+    let run = take_steps(4, &format!("open\n{entered}press Halfway back")).run.unwrap();
+    assert_eq!((run.shown_as_waiting, run.branch.queue.is_empty()), (0, false));
 }

@@ -3,8 +3,7 @@
 use super::super::observation::{Activity, Observation, Refuser, Surface};
 use super::super::session::Session;
 use super::super::step::{Step, Verb};
-use super::super::visit::Visit;
-use super::{Change, Violation, require};
+use super::{Change, Violation, require, take_steps};
 
 /// If a lock makes a presenter's *Next* skip something, the page has said so. A puzzle says it on its card.
 pub fn check_skipped_solution(change: &Change) -> Result<(), Violation> {
@@ -37,18 +36,6 @@ pub fn check_review(change: &Change) -> Result<(), Violation> {
         "a review looks inside another server than its lesson",
         || change.show_both(),
     )
-}
-
-/// Takes steps that few random visits would take, with all files loaded, and checks one invariant.
-fn take_steps(invariant: u8, steps: &str) -> Observation {
-    let mut visit = Visit::new(Some(invariant));
-    for step in Step::parse_all(steps) {
-        assert!(visit.take(&step).is_some(), "`{step}` isn't offered");
-        visit.session.finish_loading();
-        visit.take(&Step::new(Verb::Frames, "0"));
-    }
-    assert!(visit.faults.is_empty(), "{:#?}", visit.faults);
-    visit.observation
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::super::observation::{Activity, Observation};
 use super::super::permissions::find_prohibition;
 use super::super::step::{Aim, Step, Verb};
-use super::{Change, Violation, require};
+use super::{Change, Violation, require, take_steps};
 use crate::recording::Frame;
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, Session, parse_line};
@@ -148,4 +148,16 @@ pub fn check_sentences(page: &Observation) -> Result<(), Violation> {
     let first_line =
         why.lines().next().unwrap_or_default().replace(|letter: char| letter.is_ascii_digit(), "");
     require(false, first_line, || why)
+}
+
+#[test]
+fn a_typed_wait_that_fails_runs_to_its_limit() {
+    let end = take_steps(5, &("open\n".to_string() + &"enter run until S1 term=99 within 70ms\n".repeat(2)));
+    assert_eq!(end.now.0, 140_000);
+}
+
+#[test]
+fn a_locked_line_lets_no_time_pass() {
+    let end = take_steps(3, "open #scenario=election&locks=faults\nenter at 5s kill S1");
+    assert!(end.statuses.iter().any(|status| status.refuser.is_some()), "{end}");
 }
