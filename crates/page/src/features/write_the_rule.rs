@@ -28,11 +28,7 @@ const MAX_KEPT_LENGTH: usize = 4 * MAX_LENGTH;
 /// Opens a rule with the text of a link, or else with the learner's draft. A class begins with an empty field.
 pub fn open(cx: &mut Context, rule: Rule, linked: Option<&str>) {
     let mut sheet = RuleSheet::new(rule);
-    sheet.other_text = match linked.map(limit_length) {
-        None if !cx.surface.records_answers() => Some(String::new()),
-        Some(text) if cx.surface.records_answers() && text == sheet.draft(&cx.visitor.course) => None,
-        linked => linked,
-    };
+    sheet.other_text = linked.map(limit_length).or((!cx.surface.records_answers()).then(String::new));
     if !cx.surface.asks_class() {
         sheet.check_unless_empty(&cx.visitor.course);
     }

@@ -78,7 +78,7 @@ impl RuleSheet {
         self.other_text.as_deref().unwrap_or(self.draft(course))
     }
 
-    pub(super) fn draft<'a>(&self, course: &'a Course) -> &'a str {
+    fn draft<'a>(&self, course: &'a Course) -> &'a str {
         course.practice().rules.text(self.rule)
     }
 
