@@ -124,6 +124,10 @@ async fn save_package(page: &Page) -> Vec<u8> {
         page.click_element(&format!(".homework-form input[value={id}]")).await;
     }
     page.eval::<()>(CATCH_DOWNLOAD, vec![]).await;
+    // The driver doesn't scroll to a button that is under the dialog's last row.
+    page.wait_until("document.querySelector('.homework-form .save-buttons')").await;
+    let scroll = "document.querySelector('.homework-form .save-buttons').scrollIntoView({ block: 'center' })";
+    page.eval::<()>(scroll, vec![]).await;
     page.click_button("Save a SCORM package for Moodle and others").await;
     page.wait_until("window.saved").await;
     let encoded: String = page.eval("return saved.slice(saved.indexOf(',') + 1)", vec![]).await;
