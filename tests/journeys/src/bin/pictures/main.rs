@@ -171,7 +171,9 @@ async fn show_homework_form(page: &Page) {
     page.click_button("Teaching").await;
     page.click_element(".homework-form summary").await;
     for challenge in ["make-logs-differ", "break-the-restriction"] {
-        page.click_element(&format!(".homework-form [value={challenge}]")).await;
+        // The dialog's last row may cover the box.
+        let tick = format!("document.querySelector('.homework-form [value={challenge}]').click()");
+        let _: Value = page.eval(&tick, vec![]).await;
     }
     let _: Value = page.eval(SHOW_LINK, vec![]).await;
 }
