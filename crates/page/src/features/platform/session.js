@@ -50,10 +50,8 @@ async function isReachable() {
 
 function begin() {
   call('LMSInitialize', '');
-  // A session that ends without a status counts as completed, and later visits would earn nothing.
-  if (['', 'not attempted', 'browsed'].includes(get(STATUS)) && get('cmi.core.credit') !== 'no-credit') {
-    call('LMSSetValue', STATUS, 'incomplete');
-  }
+  // A session that ends without a status counts as completed, even Moodle's preview, and later visits would earn nothing.
+  if (['', 'not attempted', 'browsed'].includes(get(STATUS))) call('LMSSetValue', STATUS, 'incomplete');
   call('LMSSetValue', 'cmi.core.exit', 'suspend');
   call('LMSCommit', '');
   addEventListener('pagehide', () => call('LMSFinish', ''));
