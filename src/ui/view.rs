@@ -50,6 +50,7 @@ pub mod pictures;
 mod placed;
 mod platform;
 pub(crate) mod pointed;
+mod practice_styles;
 pub mod preferences;
 pub(crate) mod puzzles;
 pub mod reads;

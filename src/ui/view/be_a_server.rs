@@ -22,7 +22,7 @@ use crate::ui::state::model::page::Page;
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::view::figure_2;
 use crate::ui::view::lessons::focus_heading;
-use crate::ui::view::puzzles::use_stylesheet;
+use crate::ui::view::practice_styles::use_stylesheet;
 use crate::words::language::{Phrase, phrase};
 use crate::words::with_gap;
 

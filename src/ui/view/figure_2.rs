@@ -24,7 +24,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::be_a_server::skills;
 use crate::ui::view::button::button;
-use crate::ui::view::puzzles::use_stylesheet;
+use crate::ui::view::practice_styles::use_stylesheet;
 use crate::words::language::{Phrase, phrase};
 
 /// The DOM id of the row that the address names.

@@ -11,7 +11,6 @@ use yew::prelude::*;
 use crate::lesson::data::Lesson;
 use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
-use crate::ui::browser::fetching::locate;
 use crate::ui::browser::storage;
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::lessons::state::LessonState;
@@ -23,6 +22,7 @@ use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::view::be_a_server::skills;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::lessons::{aside, focus_heading};
+use crate::ui::view::practice_styles::use_stylesheet;
 use crate::ui::view::write_the_rule;
 use crate::words::language::phrase;
 
@@ -131,18 +131,6 @@ fn last_puzzle() -> String {
     format!(
         "{PUZZLE_FRAGMENT}={}",
         storage::get(NUMBER_KEY).and_then(|it| it.parse::<u32>().ok()).unwrap_or(1)
-    )
-}
-
-/// Returns the element that loads `puzzles.css`, and whether it has loaded or failed.
-#[hook]
-pub(crate) fn use_stylesheet() -> (Html, bool) {
-    let is_styled = use_state_eq(|| false);
-    let setter = is_styled.setter();
-    let loaded = Callback::from(move |_: Event| setter.set(true));
-    (
-        html! { <link class="puzzle-sheet" rel="stylesheet" href={locate("puzzles.css")} onload={loaded.clone()} onerror={loaded} /> },
-        *is_styled,
     )
 }
 

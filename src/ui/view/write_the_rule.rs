@@ -20,7 +20,7 @@ use crate::ui::state::model::page::Page;
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::view::button::button;
 use crate::ui::view::lessons::focus_heading;
-use crate::ui::view::puzzles::use_stylesheet;
+use crate::ui::view::practice_styles::use_stylesheet;
 use crate::words::language::phrase;
 use crate::written_rule::{Check, Expression, Rule};
 

@@ -11,7 +11,7 @@ use crate::story::inside::actions::{self, Action};
 use crate::story::inside::rows::Row;
 use crate::ui::state::features::story::failure::mistakes::describe_mistake;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::puzzles::use_stylesheet;
+use crate::ui::view::practice_styles::use_stylesheet;
 use crate::words::language::phrase;
 
 /// Draws the checks with the mistaken one marked. A mistake that is in no check gets a line of its own.

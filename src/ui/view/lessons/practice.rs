@@ -12,7 +12,8 @@ use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::be_a_server::skills;
 use crate::ui::view::button::button;
 use crate::ui::view::lessons::review::draw_question;
-use crate::ui::view::puzzles::{self, use_stylesheet};
+use crate::ui::view::practice_styles::use_stylesheet;
+use crate::ui::view::puzzles;
 use crate::ui::view::write_the_rule;
 use crate::words::language::phrase;
 
