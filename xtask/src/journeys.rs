@@ -57,8 +57,15 @@ const NOT_IN_FIREFOX: [&str; 35] = [
 ];
 
 /// The short journeys that always run in Firefox and WebKit too.
-pub(crate) const IN_EVERY_BROWSER: [&str; 4] =
-    ["free_play::", "saved_work::", "one_file::", "lessons::homework_is_handed_in"];
+pub(crate) const IN_EVERY_BROWSER: [&str; 4] = [
+    "free_play::",
+    "saved_work::",
+    "one_file::a_saved_file_is_the_whole_page",
+    "lessons::homework_is_handed_in",
+];
+
+/// The journeys of the one file. `cargo xtask test --all` runs them all in Firefox and WebKit.
+pub(crate) const ONE_FILE: &str = "one_file::";
 
 /// The further journeys that `cargo xtask test --all` repeats in Firefox: those that depend most on the browser.
 pub(crate) const MORE_IN_FIREFOX: [&str; 6] =
@@ -83,11 +90,11 @@ pub fn in_firefox(names: &[&str]) -> Outcome<Command> {
     Ok(in_one_browser(&journeys))
 }
 
-/// Creates the command for the short journeys in WebKit, on the release page. WebKit has no headless mode, so it
+/// Creates the command for these journeys in WebKit, on the release page. WebKit has no headless mode, so it
 /// gets a virtual display.
-pub fn in_webkit(driver: &Path) -> Command {
+pub fn in_webkit(driver: &Path, names: &[&str]) -> Command {
     let mut journeys = on_page(RELEASE_FOLDER);
-    skip(journeys.args(IN_EVERY_BROWSER), &["bytes"]).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
+    skip(journeys.args(names), &["bytes"]).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
     let mut display = command("xvfb-run");
     display.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
     wrap(display, &journeys)

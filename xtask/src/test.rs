@@ -221,7 +221,9 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_o
 /// Creates the commands for the journeys in Firefox and WebKit, as far as these browsers are installed.
 fn other_browser_commands(sections: &mut Sections, tiers: &Tiers) -> Outcome<Vec<Command>> {
     let mut commands = Vec::new();
-    let mut in_firefox = journeys::IN_EVERY_BROWSER.to_vec();
+    let mut in_both = journeys::IN_EVERY_BROWSER.to_vec();
+    in_both.extend(tiers.all.then_some(journeys::ONE_FILE));
+    let mut in_firefox = in_both.clone();
     if tiers.all {
         in_firefox.extend(journeys::MORE_IN_FIREFOX);
     }
@@ -230,7 +232,7 @@ fn other_browser_commands(sections: &mut Sections, tiers: &Tiers) -> Outcome<Vec
         false => sections.leave_out("the journeys in Firefox, which is not on the path"),
     }
     match browser::find_webkit_driver() {
-        Some(driver) => commands.push(journeys::in_webkit(&driver)),
+        Some(driver) => commands.push(journeys::in_webkit(&driver, &in_both)),
         None => sections
             .leave_out("the journeys in WebKit, which need Debian's webkit2gtk-driver, xvfb and xauth"),
     }

@@ -157,6 +157,7 @@ fn the_plain_pages_have_no_dead_links() {
 fn the_links_from_the_app_lead_to_plain_pages() {
     let mut code = read("index.html");
     code.extend(read_folder(&root().join("src/ui/view")).into_values());
+    let code = code.replace("plain_page(\"", "href=\"lessons/");
     let targets = code.split("href=\"lessons/").skip(1).filter_map(|rest| rest.split('"').next());
     let links: Vec<String> = targets.map(|target| format!("<a href=\"{target}\">")).collect();
     assert!(links.concat().contains("manual/index.html"));
