@@ -242,6 +242,7 @@ async function download() {
     for (const code of await languagesToKeep(previous)) await store(cache, listed(list, code));
     await cache.put(new URL('files.txt', texts), new Response(list));
     await storeCopiedFiles(cache);
+    await storeTeachingPictures(cache);
     if (previous && (await find(previous, EVERYTHING))) await storeEverything(cache);
     const sheets = files.filter((file) => new URL(file).pathname.endsWith('.css'));
     const assets = await Promise.all(
@@ -313,6 +314,13 @@ async function storeCopiedFiles(cache) {
       .filter(Boolean)
       .map((path) => new URL(path, here).href),
   );
+}
+
+// "Teaching" is the only kept page with pictures. A host that lacks them still gets a copy.
+async function storeTeachingPictures(cache) {
+  const html = (await (await cache.match(new URL('teaching.html', texts)))?.text()) ?? '';
+  const pictures = [...html.matchAll(/<img src="([^"]+)"/g)].map(([, path]) => new URL(path, texts).href);
+  await store(cache, pictures).catch(console.warn);
 }
 
 async function storeEverything(cache) {
