@@ -277,8 +277,13 @@ impl Stores<'_> {
         let Some((_, first)) = self.all.first() else { return (Agreement::Behind, phrase!("data.all_down")) };
         let compacted = saved.newest.map_or(0, |log| log.prefix.index.0);
         let last_unread = saved.last_index().0.saturating_sub(MAX_READ_ENTRIES as u64).max(compacted);
-        let is_log_sound =
-            !self.is_suspect && !cluster.rules.are_modified() && !cluster.has_lost_committed_entry();
+        // A rule that was broken only for a moment can leave a committed entry out of the newest log.
+        let last = saved.last_index();
+        let has_all = last == Index(0) || saved.newest.is_none_or(|log| saved.is_saved_in(log, last));
+        let is_log_sound = has_all
+            && !self.is_suspect
+            && !cluster.rules.are_modified()
+            && !cluster.has_lost_committed_entry();
         let lag = |store: &Store| {
             let unapplied =
                 |store: &Store| writes.iter().filter(|(index, _)| index.0 > store.applied()).count() as u64;

@@ -190,6 +190,21 @@ fn a_time_to_live_counts_down_and_then_says_what_the_key_waits_for() {
 }
 
 #[test]
+fn a_commit_that_the_newest_log_lacks_is_no_expiry() {
+    let script = r#"
+        given S1 term=2 log="1:SET x 1"
+        given S2 log="2:SET x 2"
+        given S3 term=2
+        set timers=off fsync=0ms noop=off
+        partition S1 S3 | S2
+        break commit-own-term
+        timeout S1
+        settle
+        mend commit-own-term"#;
+    assert_eq!(data(&cluster(script), &lines(1))[0], "S2 and S3 are one write behind");
+}
+
+#[test]
 fn an_expiry_is_neither_a_write_nor_a_deletion() {
     let listed = |later: &str| data(&after(&format!("SET a 1 TTL 2s\n{HEARD}\n{later}\nsettle")), &lines(9));
     let expected =
