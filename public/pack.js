@@ -140,7 +140,7 @@ function digest(text) {
 
 function toBase64(bytes) {
   if (bytes.toBase64) return bytes.toBase64();
-  // A call takes only so many arguments.
+  // The number of arguments in one call is limited.
   const CHUNK_BYTES = 8192;
   let text = '';
   for (let start = 0; start < bytes.length; start += CHUNK_BYTES)

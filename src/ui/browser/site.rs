@@ -1,4 +1,4 @@
-//! The site that serves the page. The one file has none: its address is a path on a disk, or private to a learning platform.
+//! The site that serves the page. The one file has no site, because its address is a path on a disk, or private to a learning platform.
 //!
 //! Every link that leaves the page begins with an address from here, so the file can't make one.
 

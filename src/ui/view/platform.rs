@@ -1,4 +1,4 @@
-//! A learning platform in the page: the button that saves its package, and what a student is told about their score.
+//! A learning platform in the page: the button that saves its package, and the status of a student's score.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -23,7 +23,7 @@ pub struct Reaction {
     pub wrong: Option<Case>,
 }
 
-/// Stands in for the random numbers of timers, which never fire by themselves here.
+/// Replaces the random numbers of timers, which never fire by themselves here.
 pub struct NoChance;
 
 impl RandomSource for NoChance {

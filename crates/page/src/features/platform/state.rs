@@ -1,4 +1,4 @@
-//! What the platform has, what it still lacks, and what the student is told about that.
+//! What the platform has, what it still lacks, and the status that the student sees.
 
 use std::rc::Rc;
 
@@ -47,7 +47,7 @@ pub struct Opening {
     pub(super) is_in_doubt: bool,
 }
 
-/// What the student is told.
+/// The status that the student sees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
     Absent,
@@ -147,7 +147,7 @@ impl Platform {
         Some(&session.homework)
     }
 
-    /// Returns what the student is told about this homework; `None` if it isn't that of a package.
+    /// Returns the status of this homework; `None` unless the homework belongs to a package.
     pub fn find_standing(&self, homework: &Homework) -> Option<Standing> {
         match &self.0 {
             Connection::NoPackage => None,
