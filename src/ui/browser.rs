@@ -281,7 +281,6 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
 }
 
 /// Saves the open run and what the tab keeps over a reload, because the page closes or is hidden.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn save_before_closing(model: &Model, send: &Callback<Msg>) {
     if !has_open_work(&model.page()) {
         return presentation::save_tab_memory(&model.page());
@@ -292,12 +291,10 @@ pub(crate) fn save_before_closing(model: &Model, send: &Callback<Msg>) {
 }
 
 /// Runs what the model has requested of the storage.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn run_storage_requests(model: &mut Model, send: &Callback<Msg>) {
     send_all(run_requests(&Local, model), send);
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn send_all(messages: Vec<Msg>, send: &Callback<Msg>) {
     messages.into_iter().for_each(|msg| send.emit(msg));
 }

@@ -424,8 +424,6 @@ impl App {
         self.second_part_listener.is_none() && self.draw_due_regions(in_parts)
     }
 
-    /// Not inlined, because it would be a tenth of the first part of the WebAssembly, which never calls it.
-    #[inline(never)]
     fn draw_due_regions(&mut self, in_parts: bool) -> bool {
         let page = self.model.page();
         let run_page = page.with_run();

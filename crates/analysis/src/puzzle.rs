@@ -39,7 +39,6 @@ pub struct Solution {
 }
 
 impl Solution {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(table: Table) -> Solution {
         slices::finish(Solution::search(table))
     }
@@ -74,7 +73,6 @@ impl Solution {
 
 /// Returns the earliest term by which these logs can happen. It may be higher than every term in the logs. Returns `None`
 /// if no history is found, or the logs exceed the limits of a table.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_earliest_term(logs: &[Log]) -> Option<usize> {
     let table = Table::read(&Table::of(logs.to_vec()).to_link()).ok()?;
     let Past::Possible(history) = slices::finish(past::search(&table, past::MAX_LATER_TERMS)) else {

@@ -287,7 +287,6 @@ impl Timeline {
 
     /// Moves the player from between the statements of one line, such as `kill S4 S5`, to the line's end. If the playhead
     /// has just come from that end, the player goes to the line's start.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn leave_line(&mut self) {
         let here = last_event_id(&self.player);
         let goes_back =

@@ -38,7 +38,6 @@ pub(super) fn current_entry() -> Option<HistoryEntry> {
     serde_json::from_str(&Reflect::get(&state, &ENTRY_PROPERTY.into()).ok()?.as_string()?).ok()
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn change_history(change: HistoryChange) {
     let Ok(history) = window().history() else { return };
     let state = |entry: HistoryEntry| {

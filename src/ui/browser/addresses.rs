@@ -28,7 +28,6 @@ pub fn start_when_checked(start: impl FnOnce() + 'static) {
 }
 
 /// Calls `detail.answer` with whether `detail.fragment` is known. Cancelling the event promises that answer.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn answer(event: &Event) {
     let field = |name: &str| Reflect::get(&Reflect::get(event, &"detail".into()).ok()?, &name.into()).ok();
     let Some(fragment) = field("fragment").and_then(|it| it.as_string()) else { return };

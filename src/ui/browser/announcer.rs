@@ -32,7 +32,6 @@ thread_local! {
 }
 
 /// Announces the answer to a command.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn add_answer(text: String) {
     ANSWERS.with_borrow_mut(|answers| answers.extend(text.replace('`', "").lines().filter_map(to_sentence)));
 }

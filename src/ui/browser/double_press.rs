@@ -49,7 +49,6 @@ pub(super) fn listen(send: Callback<Msg>) -> EventListener {
 
 /// Cancels the second click of a double press if it hits something new. If the first click was on a server, this also
 /// crashes or starts that server, as the double press was meant to.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn check(previous: &mut Option<Press>, second: &MouseEvent, send: &Callback<Msg>) {
     let button = find_button(second);
     let Some(first) = previous.take().filter(|first| is_double(&first.event, second)) else {

@@ -27,7 +27,6 @@ enum Member {
 type Members = BTreeMap<String, Member>;
 
 /// Opens what was dropped. The browser gives its folders only during the event.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_dropped(data: &DataTransfer, send: Callback<Msg>) {
     let mut files = Vec::new();
     let mut folders = Vec::new();
@@ -47,7 +46,6 @@ pub(crate) fn open_dropped(data: &DataTransfer, send: Callback<Msg>) {
 }
 
 /// Opens the files of a file field, or the folder that was chosen in it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_chosen(list: &FileList, send: Callback<Msg>) {
     let mut files = Vec::new();
     let mut folders: BTreeMap<String, Members> = BTreeMap::new();

@@ -119,7 +119,6 @@ impl FocusTracker {
 
 /// Focuses the successor of a control. After a click the successor gets no focus ring, with which an answer would look
 /// chosen. The guide doesn't scroll to the successor, because the guide has just scrolled to its feedback.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn move_focus(successor: &HtmlElement, is_pointing: bool) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(successor.matches(".is-told *") == Ok(true));

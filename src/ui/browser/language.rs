@@ -91,7 +91,6 @@ pub(crate) fn choose(code: &str) {
 }
 
 /// Corrects an entry of the history that names an earlier language, which the next reload would bring back.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn correct_address() {
     if let Some(query) = read_query().filter(|query| query.has("lang")) {
         query.set("lang", code().as_deref().unwrap_or("en"));

@@ -32,7 +32,6 @@ pub struct Subscription {
 type Slot = RefCell<Option<Stream>>;
 
 impl Subscription {
-    #[inline(never)]
     pub fn start(after_millis: u32, send: &Callback<Reply>) -> Subscription {
         let (stream, send) = (Rc::new(Slot::default()), send.reform(Reply::Live));
         let slot = stream.clone();
@@ -125,7 +124,6 @@ async fn handle_failure(send: Callback<LiveReport>, fallback: Weak<Slot>) {
 }
 
 /// Sends a statement to the cluster, once, and reports its answer.
-#[inline(never)]
 pub fn send_statement(statement: Statement, send: Callback<Reply>) {
     spawn_local(async move {
         let reply = match request("POST", STATEMENT_URL, Some(&statement.to_string())).await {

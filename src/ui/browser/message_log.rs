@@ -31,8 +31,6 @@ pub(crate) fn open_from_address(send: &Callback<Msg>) {
     }
 }
 
-/// It isn't inlined, so that it stays out of the part of the WebAssembly that every visit loads.
-#[inline(never)]
 fn open_served(name: &str, send: Callback<Msg>) {
     let name = percent_encoding::percent_decode_str(name).decode_utf8_lossy().into_owned();
     spawn_local(async move {

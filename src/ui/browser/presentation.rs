@@ -35,7 +35,6 @@ pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Act
     keys::message_while_presenting(press, press.on == Focus::Text && has_text(event))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn message_in_comparison(press: &KeyPress, event: &KeyboardEvent) -> Option<Action> {
     if press.key == "Escape" {
         // A key that is held down must not close one thing after another.
@@ -81,7 +80,6 @@ pub(crate) fn take_tab_memory() -> Option<TabMemory> {
         .and_then(|stored| read_tab_memory(&stored))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn read_tab_memory(stored: &str) -> Option<TabMemory> {
     storage::set_in_tab(BOOKMARK_KEY, "");
     let navigation = window().performance()?.get_entries_by_type("navigation").get(0);

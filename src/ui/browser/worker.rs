@@ -83,7 +83,6 @@ fn create_worker() -> Result<Worker, JsValue> {
 }
 
 /// Checks draft lessons in a worker. If there is none, as in a sandboxed frame, the page does that itself.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn check_drafts_anywhere(texts: String, send: &Callback<Msg>) -> Option<WorkerHandle> {
     let own = texts.clone();
     let report = send.reform(move |report: Option<String>| {

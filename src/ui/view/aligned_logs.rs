@@ -22,7 +22,6 @@ type Truth<'a> = &'a dyn Fn(Index, Term, bool) -> bool;
 
 /// Like [`view_marking`]. With a `truth`, entries are filled if they are committed, and a mark shows the server's own
 /// commitIndex. Without it, only what the server believes is known.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn draw(logs: &AlignedLogs, deciding: &[Index], truth: Option<Truth>) -> Html {
     let has_log = logs.lines.iter().any(|line| !matches!(line.kind, LineKind::Candidate | LineKind::Entries));
     let has_long_indexes = logs.columns.iter().flatten().any(|index| index.0 > MAX_SHORT_INDEX);

@@ -29,7 +29,6 @@ use crate::words::with_gap;
 const BANK_ADDRESS: &str = "./cases.txt";
 
 /// Draws the whole stage.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(round: &Rc<Round>, page: &Page, send: &Callback<Msg>) -> Html {
     let course = &page.visitor.course;
     let content = match (course.bank(), round.asked().zip(round.shown())) {

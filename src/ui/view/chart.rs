@@ -64,7 +64,6 @@ enum Pointer {
 }
 
 /// Draws the chart, if the model shows it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let Some(scene) = page.run.chart.scene().cloned().map(SharedScene) else { return Html::default() };
     let min_scale =
@@ -73,7 +72,6 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the buttons under the chart.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn tools(send: &Callback<Msg>) -> Html {
     html! {
         <div class="history-tools">

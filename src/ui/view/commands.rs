@@ -43,7 +43,6 @@ pub(crate) fn draw_cell(page: &RunPage, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the transcript, and under it the usage of the command that is being typed.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let transcript = page.run.commands.transcript();
     let console = &page.screen.field;
@@ -114,7 +113,6 @@ fn Items(ItemsProps { items, news, entered, has_examples, send }: &ItemsProps) -
 }
 
 /// Draws the menu in the tool's head, with what is rarely needed.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn options(page: &RunPage, send: &Callback<Msg>) -> Html {
     let onchange = send.reform(|_| FieldAction::SwitchExactness.into());
     html! {

@@ -36,7 +36,6 @@ pub(crate) struct DemoLines {
 
 impl DemoLines {
     /// Returns the lines of the open demo; `None` if it can't be edited.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(page: &RunPage, stops: &Stops<Action>, send: &Callback<Msg>) -> Option<DemoLines> {
         editor::is_offered(page).then(|| DemoLines {
             rows: editor::list_rows(page.run),
@@ -48,7 +47,6 @@ impl DemoLines {
     }
 
     /// Draws the lines. `close` closes the list, after a press has gone to a line.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn view(&self, close: &Callback<()>) -> Html {
         let mut items = Vec::new();
         for position in 0..=self.rows.len() {
@@ -139,7 +137,6 @@ impl DemoLines {
 }
 
 /// Draws the button that opens the list, once the run has a caption.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn edit_button(page: &RunPage, send: &Callback<Msg>) -> Html {
     html! { if editor::can_open(page) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), DemoAction::Open.into(), send) } } }
 }
@@ -150,7 +147,6 @@ pub(crate) fn keep_button(page: &RunPage, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the two ways on from a demo's "what if": keeping it, and *Next*.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn what_if_buttons(keep: &Control<Action>, send: &Callback<Msg>) -> Html {
     html! {
         <div class="what-if-buttons spare">

@@ -95,7 +95,6 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) -> Html {
     let (title, body) = match overlay {
         Overlay::Search => return search(dialog, &page.screen.palette, send),

@@ -30,7 +30,6 @@ use crate::words::language::{Phrase, phrase};
 /// The DOM id of the row that the address names.
 const MARKED_ROW_ID: &str = "marked-rule";
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(marked: Option<u8>, course: &Course, send: &Callback<Msg>) -> Html {
     let mastery = course.practice().mastery.clone();
     html! { <Page marked={find_id(marked)} {mastery} has_lessons={!course.is_own_course()} send={send.clone()} /> }

@@ -33,7 +33,6 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
     html! { <section class="guide" aria-label={phrase!("card.name").text()}>{ content }</section> }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn notes(page: &RunPage, send: &Callback<Msg>) -> Html {
     let (stops, sentence) = stops::of_notes(page);
     // A caption describes its own moment, so it fades while a scenario plays on to the next one.
@@ -50,7 +49,6 @@ fn notes(page: &RunPage, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the head of a slide on which the class guesses a server's checks; `None` on any other page.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_guess(page: &RunPage, send: &Callback<Msg>) -> Option<Html> {
     let run = page.run;
     let close_up = run.close_up().filter(|_| run.inside.guesses_first() && shows_close_up(page))?;

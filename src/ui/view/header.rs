@@ -57,7 +57,6 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn lectures_button(send: &Callback<Msg>) -> Html {
     let open = Action::Page(PageAction::OpenLibrary(LibraryTab::Lectures));
     html! { <div class="open-lectures">{ button("btn", phrase!("lecture.choose").text(), open, send) }</div> }
@@ -73,7 +72,6 @@ fn name() -> Html {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn activity(
     Heading { stops, destination, is_what_if, items, topics }: Heading,
     page: &Page,
@@ -92,7 +90,6 @@ fn activity(
     html! { <><Place<Action, Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ for page.with_run().map(|page| demo::keep_button(&page, send)) }</> }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn add_to_lecture(class: &'static str, page: &Page, send: &Callback<Msg>) -> Html {
     lecture::offer_to_add(page).map(|control| draw_control(class, &control, send)).unwrap_or_default()
 }
@@ -116,7 +113,6 @@ pub(crate) fn over_comparison(page: &Page, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the heading for a phone, where *Commands* fills the screen.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn commands_heading(send: &Callback<Msg>) -> Html {
     let close = Control::new(phrase!("dialog.close").text(), Action::Tool(ToolAction::Close));
     html! { <div class="tool-heading">{ place::way_back(&close, close.label, send) }<b>{ Tool::Commands.name() }</b></div> }

@@ -63,7 +63,6 @@ impl PartialEq for SharedScene {
 }
 
 /// Draws the History, if the model shows it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let viewport = &page.run.viewport;
     let Some(scene) = viewport.scene().cloned().map(SharedScene) else { return Html::default() };

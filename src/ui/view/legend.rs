@@ -81,7 +81,6 @@ pub fn Legend(Props { moment, plain }: &Props) -> Html {
 }
 
 /// Draws the legend of the History.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn of_history(cluster: &Cluster) -> Html {
     let term =
         cluster.machines.values().map(|machine| machine.disk.durable.current_term).fold(Term(1), Term::max);

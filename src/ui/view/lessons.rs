@@ -88,7 +88,6 @@ impl PartialEq for Props {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> Html {
     let Some(lesson_state) = page.lesson().cloned() else { return Html::default() };
     let lesson = Props {

@@ -20,7 +20,6 @@ const WIDTH: f64 = 1_000.0;
 
 /// Renders the strip that shows the whole run. Unlike in the History above it, distances in the strip are proportional
 /// to time.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn view(run: &Run, send: &Callback<Msg>) -> Html {
     let overview = Overview::draw(run.timeline.player().timeline(), (0.0, WIDTH), run.timeline.latest());
     let (left, right) = overview.ends;

@@ -73,13 +73,11 @@ impl Props {
 }
 
 /// Draws the headline and the picture.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(puzzles: &Rc<Puzzles>, page: &Page, send: &Callback<Msg>) -> Html {
     html! { <PuzzleScreen ..Props::of(puzzles, page, send) /> }
 }
 
 /// Draws the guide's content.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
     let Some(puzzles) = page.puzzles() else { return Html::default() };
     let props = Props::of(puzzles, page, send);
@@ -99,7 +97,6 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the links to a round, a rule and the puzzles, at the end of a lesson that prepares for them.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn invitation(lesson_state: &LessonState) -> Html {
     let is_at_end = |lesson: &&Rc<Lesson>| {
         lesson_state.at().step + 1 == lesson.steps.len() && !lesson_state.is_in_lecture()

@@ -10,7 +10,6 @@ use crate::ui::view::button::button;
 use crate::words::language::phrase;
 
 /// Draws the bar.
-#[inline(never)]
 pub(crate) fn view(banner: &Banner, send: &Callback<Msg>) -> Html {
     let Banner { showing, text, answer, highlight, can_return } = banner;
     html! {

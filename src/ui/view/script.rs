@@ -12,7 +12,6 @@ use crate::ui::view::guide::narrate;
 use crate::words::language::phrase;
 
 /// Draws the script with its controls, or nothing if no script is open.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn view(script: Option<&ScriptRunner>, is_running: bool, send: &Callback<Msg>) -> Html {
     let Some(script) = script else { return Html::default() };
     let numbered = |number: &usize, line: &str| {

@@ -97,7 +97,6 @@ fn describe_picture(page: &RunPage) -> Option<String> {
     Some(lines)
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_sides(cluster: &Cluster) -> String {
     let mut sentences = Vec::new();
     for side in sides(cluster) {
@@ -109,7 +108,6 @@ fn describe_sides(cluster: &Cluster) -> String {
 }
 
 /// Draws what is left of the red line.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn harm_mark(send: &Callback<Msg>) -> Html {
     let name = phrase!("harm.reopen").text();
     html! {

@@ -15,7 +15,6 @@ const AWAKE_MILLIS: u32 = 3_000;
 const AWAKE_ATTRIBUTE: &str = "data-awake";
 
 /// Returns the classes from which `styles/slide.css` divides the subject's room.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn frame_classes(subject: SlideSubject) -> &'static str {
     match subject {
         SlideSubject::Ring => "is-slide shows-ring",

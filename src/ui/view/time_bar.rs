@@ -61,7 +61,6 @@ fn playback(page: &RunPage, may_caption: bool, send: &Callback<Msg>) -> Html {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn caption_button(send: &Callback<Msg>) -> Html {
     let msg = Action::Events(EventListAction::Write);
     let title = tooltip(phrase!("captions.add").text(), &msg);

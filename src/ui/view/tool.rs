@@ -31,7 +31,6 @@ use crate::words::language::phrase;
 const OPEN_FOLD_ID: &str = "open-fold";
 
 /// Draws the tool. `explanations` are those that the line under the headline has given, oldest first.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<Msg>) -> Html {
     // A new element begins at its top, so the long answer to *Why?* doesn't inherit the short one's scroll position.
     let key = if tool == Tool::Why && page.run.explanation.is_some() { "long-answer" } else { tool.id() };
@@ -49,7 +48,6 @@ pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &C
 }
 
 /// Draws the editor of a log puzzle's table, which is the only tool that a puzzle has.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn of_puzzle(page: &Page, send: &Callback<Msg>) -> Html {
     let tool = Tool::Editor;
     html! {

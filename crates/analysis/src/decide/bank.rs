@@ -124,7 +124,6 @@ pub struct Bank {
 }
 
 impl Bank {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn parse(text: &str) -> Result<Bank, BadLine> {
         let mut cases = Vec::new();
         for (position, line) in text.lines().enumerate().filter(|(_, line)| !line.starts_with('#')) {

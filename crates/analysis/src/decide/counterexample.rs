@@ -18,7 +18,6 @@ const WRITTEN: [&str; 5] = [
 
 impl Bank {
     /// Returns the simplest case in which one slip against a rule leads to harm; `None` if no case is about that rule.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn find_counterexample(&self, rule: Rule) -> Option<Case> {
         let written: Vec<Case> = WRITTEN.into_iter().filter_map(Case::parse).collect();
         let mined = self.cases().iter().filter(|case| case.sequel.is_some() && case.topic.rule() == rule);

@@ -32,7 +32,6 @@ type Wish = (Topic, Option<bool>);
 
 impl Bank {
     /// Returns the case numbers of a round that is the same for everybody, in every release.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn numbered_round(&self, number: u32) -> Vec<u32> {
         let mut deck = Deck::new(&self.cases()[..self.cases().len().min(NUMBERED_CASES)], number.into());
         let mut topics = Topic::ALL[..Topic::NUMBERED].to_vec();
@@ -54,7 +53,6 @@ impl Bank {
     }
 
     /// Returns the case numbers of a round for one learner about these topics. The most urgent case comes first.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn round_about(&self, topics: Vec<Topic>, mastery: &Mastery, seed: u64) -> Vec<u32> {
         self.draw_round(topics, mastery, seed, |case| case.decide().is_some_and(|it| case.right_answer(&it)))
     }

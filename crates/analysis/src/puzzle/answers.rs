@@ -50,7 +50,6 @@ impl Question {
 
 impl Solution {
     /// Returns the answers in the order of [`Question::ALL`]; only the first if the others aren't known.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn answers(&self) -> Vec<Answer> {
         let mut answers = vec![self.explain_past()];
         if let Some(safety) = &self.safety {

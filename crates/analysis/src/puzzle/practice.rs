@@ -50,7 +50,6 @@ pub struct Feedback {
 
 impl Puzzle {
     /// Draws tables until a misconception gives the wrong answer. Half the tables of the first question are impossible.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn numbered(number: u32) -> Puzzle {
         let (mut dice, question) = (Dice(number), Question::ALL[number as usize % 3]);
         let trap = dice.below(2);
@@ -86,7 +85,6 @@ impl Puzzle {
     }
 
     /// Explains the answer in the way that fits a guess, or the lack of one.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn judge(&self, guess: Option<&Guess>) -> Feedback {
         let (table, right) = (&self.solution.table, self.right_guess());
         let said = guess.unwrap_or(&right);

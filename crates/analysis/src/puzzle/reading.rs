@@ -45,7 +45,6 @@ impl Table {
     ///
     /// # Errors
     /// A message that names the word that isn't understood, or the limit that is exceeded.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn read(text: &str) -> Result<Table, Phrase> {
         let mut table = Table::read_as_written(text)?;
         if table.logs.len() == 1 {
@@ -61,7 +60,6 @@ impl Table {
     ///
     /// # Errors
     /// As for [`Table::read`].
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn read_as_written(text: &str) -> Result<Table, Phrase> {
         if text.len() > MAX_TEXT_BYTES {
             return Err(phrase!("puzzle.read.long", servers = MAX_SERVERS, entries = MAX_ENTRIES));

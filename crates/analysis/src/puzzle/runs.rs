@@ -31,7 +31,6 @@ pub struct Chapter {
 
 impl Solution {
     /// Returns the chapters of a run, of which the first is its set-up; `None` if the solution has no such run.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn chapters(&self, run: Run) -> Option<Vec<Chapter>> {
         let logs = &self.table.logs;
         let empty = || Writer::new(&vec![Log::new(); logs.len()], 0);

@@ -69,7 +69,6 @@ type Body = Vec<(String, Vec<u8>)>;
 
 impl HandIn {
     /// Encodes the hand-in as text.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn print(&self) -> String {
         let identity = self.sender.identity.trim().chars().take(MAX_IDENTITY_CHARS).collect();
         let head: Head = (VERSION, self.sender.browser_mark.to_be_bytes(), identity);

@@ -51,7 +51,6 @@ impl Included {
     }
 
     /// Returns which of these things the files have.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn found_in(files: &Files) -> Included {
         let whole = prepare(files, Included::ALL);
         let differs = |included| prepare(files, included) != whole;
@@ -64,7 +63,6 @@ impl Included {
 }
 
 /// Returns the files that students get. Any file that no lesson or challenge needs is left out too.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn prepare(files: &Files, included: Included) -> Files {
     let mut prepared = Files::new();
     for (path, text) in files {

@@ -117,7 +117,6 @@ pub struct Judgement {
 
 impl Judgement {
     /// Replays a submission. Of the editions of a challenge, today's comes first.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn new(
         editions: &[(&Challenge, &Means)],
         lessons: &[Checklist],
@@ -198,7 +197,6 @@ pub fn choose_columns<'a>(
 
 impl Marks {
     /// Makes the list. `judgements` has one item for each of the class's submissions.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn new(columns: &[&Titled], class: &Class, roster: &Roster, judgements: &[&Judgement]) -> Marks {
         let remarks = Remarks::new(class, roster, judgements, columns);
         let mut rows = Vec::new();

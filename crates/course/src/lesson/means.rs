@@ -69,7 +69,6 @@ fn requests(solution: &str) -> impl Iterator<Item = (ClientId, Operation)> {
 
 /// Returns the client that sends a command without a client: the one that the solution uses. If it uses several, it is
 /// the first that isn't waiting for an answer.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
     let mut clients = requests(solution).map(|(client, _)| client);
     let first = clients.next().unwrap_or(ClientId(1));
@@ -77,7 +76,6 @@ pub fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
 }
 
 /// Addresses a command that names no client as the solution does. In a challenge, the server is left to the learner.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn address(statement: &mut Statement, solution: &str, is_challenge: bool, cluster: &Cluster) {
     let Statement::Ask { client, operation } = statement else { return };
     *client = default_client(solution, cluster);
@@ -87,7 +85,6 @@ pub fn address(statement: &mut Statement, solution: &str, is_challenge: bool, cl
 }
 
 /// Returns the write that a task is about; `None` unless its solution has exactly one `SET`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
     let mut writes =
         requests(solution).filter(|(_, operation)| matches!(operation.command, Command::Set { .. }));
@@ -95,7 +92,6 @@ pub fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
 }
 
 /// Returns whether a task shows *Write*, *Crash* and *Split*, which it does if its solution uses one of them.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn needs_action_buttons(solution: &str) -> bool {
     parse_lines(solution).any(|line| match line {
         Line::Act(Statement::Ask { operation, .. }) => matches!(operation.command, Command::Set { .. }),

@@ -98,7 +98,6 @@ pub fn id_of(name: &str) -> String {
 }
 
 /// Returns the file at `path` with all that it needs: the challenges and scripts that it names, and the two lists.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn select(files: &Files, path: &str) -> Files {
     let mut chosen = Files::new();
     let mut wanted = vec![path.to_owned()];

@@ -164,7 +164,6 @@ impl Class {
     ///
     /// # Errors
     /// If the class is too large, or a file has nameless codes and is a broken table or no UTF-8 text.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn read<'a>(sources: impl IntoIterator<Item = &'a Source>) -> Result<Class, Refusal> {
         reader::read(&Vec::from_iter(sources))
     }

@@ -18,7 +18,6 @@ use crate::sim::packet::Comparison;
 use crate::words::language::phrase;
 
 /// Returns why a task's goals can never all hold again; `None` if that isn't certain.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn why_too_late(assignment: &Assignment, checked: &CheckedCluster) -> Option<String> {
     let goals = assignment.goals;
     let of_goal = goals.iter().find_map(|goal| why_out_of_reach(&goal.condition, goals, checked));

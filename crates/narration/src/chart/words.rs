@@ -74,7 +74,6 @@ pub(super) fn name_action(statement: &Statement) -> String {
 }
 
 /// Returns the name under which the page offers a fault or a group of settings; `None` for any other statement.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn name_choice(statement: &Statement) -> Option<String> {
     let name = match statement {
         Statement::Set(settings) => return name_settings(settings),

@@ -82,7 +82,6 @@ pub struct Proposals {
 
 impl Proposals {
     /// Returns the diagnosis's own remedy and the alternatives to it, as far as `are_allowed` accepts their statements.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(
         cluster: &Cluster,
         Diagnosis { reason, fault }: &Diagnosis,
@@ -140,7 +139,6 @@ impl Proposals {
 
     /// Returns the repairs that pass their trial, or need none. Those after which writes still fail come last. If none is
     /// left, returns a remark that says why.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn try_on(&self, cluster: &Cluster) -> Vec<Repair> {
         let mut offered = Vec::new();
         let mut insufficient = Vec::new();

@@ -288,7 +288,6 @@ fn of_write(cluster: &Cluster, write: &Trace) -> Answer {
 }
 
 /// Names the fields that an `HSET` has set, of which `new_count` are new.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_fields(fields: &[(Bytes, Bytes)], new_count: u64) -> Phrase {
     const MAX_NAMED_FIELDS: usize = 6;
     const MAX_LETTERS: usize = 32;

@@ -35,7 +35,6 @@ pub fn describe_event(cluster: &Cluster, before: &[Event], event: &Event, is_lat
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn describe_with_state(cluster: &Cluster, event: &Event, is_latest: bool) -> Option<Phrase> {
     describe_split(cluster, event)
         .or_else(|| describe_timeout(cluster, event))
@@ -66,7 +65,6 @@ fn describe_setting(event: &Event) -> Option<Phrase> {
 }
 
 /// Names a preset, or counts settings that are too many to list. Returns `None` if they fit.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn summarize_settings(settings: &[Setting]) -> Option<Phrase> {
     let length: usize = settings.iter().map(|setting| setting.to_string().len() + ", ".len()).sum();
     (length > MAX_SETTINGS_CHARS).then(|| match Preset::with_settings(settings) {

@@ -10,7 +10,6 @@ const LOST_WRITE_LETTERS: [usize; 2] = [40, 56];
 
 /// Prints a command with its value in `room` characters. A long key gives up its middle before the value loses its end, and
 /// stays different from the keys in `others`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn fit_command(command: &Command, room: usize, others: &[Bytes]) -> String {
     let whole = shown::name(command);
     if count_letters(&whole) <= room {

@@ -201,7 +201,6 @@ impl Data {
 
 /// Returns the data after all saved entries, beginning with the store that is furthest ahead, or with a snapshot.
 /// Returns `None` if they are too many, or if no log has them.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn apply_saved_entries(cluster: &Cluster, saved: &SavedEntries, ahead: Option<&Store>) -> Option<Store> {
     let (log, last) = (saved.newest?, saved.last_index().0);
     let mut store = ahead.cloned().unwrap_or_default();
@@ -452,7 +451,6 @@ struct Version<'a> {
 }
 
 /// Returns whether the last write of a key that a server has applied is a lost entry.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn holds_lost_write(cluster: &Cluster, id: ServerId, key: &[u8]) -> bool {
     let machine = &cluster.machines[&id];
     let applied = machine.host.as_ref().map_or(0, |host| host.store.applied());
@@ -479,7 +477,6 @@ fn holds_lost_write(cluster: &Cluster, id: ServerId, key: &[u8]) -> bool {
 
 /// Returns whether a server has only applied saved entries that the server `ahead` has applied too. With a rule off, its
 /// values may instead be newer, or never have been saved.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn only_lags(cluster: &Cluster, id: ServerId, ahead: ServerId) -> bool {
     let record = cluster.committed();
     let applied = cluster.machines[&id].host.as_ref().map_or(0, |host| host.store.applied());
@@ -586,7 +583,6 @@ fn list_writes_of<'a>(key: &[u8], writes: &'a [(Index, Command)]) -> Vec<&'a Com
 }
 
 /// Returns whether a store lacks a key because its time was up. `older` are the key's records in other stores.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn has_expired(store: &Store, key: &[u8], older: &[&Record], writes: &[&Command]) -> bool {
     let deadline = match store.history(key).into_iter().rev().find_map(|(_, record)| record) {
         Some(last) => last.deadline,
@@ -598,7 +594,6 @@ fn has_expired(store: &Store, key: &[u8], older: &[&Record], writes: &[&Command]
 }
 
 /// Names the first values in a server's snapshot, or the size of a snapshot that is too large to decode for every picture.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn describe_snapshot(machine: &Machine) -> String {
     const MAX_DECODED_BYTES: usize = 1_000;
     const MAX_NAMED_KEYS: usize = 3;

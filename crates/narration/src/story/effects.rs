@@ -13,7 +13,6 @@ const MAX_KEY_LETTERS: usize = 60;
 
 /// Says what a committed write did, unless it did all that it asked for. A write with a condition also gets a sentence until
 /// a store has applied it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe_exception(write: &Trace) -> Option<Phrase> {
     let what = write.label();
     Some(match write.effect() {
@@ -51,7 +50,6 @@ pub(super) fn explain(write: &Trace, why: NoChange) -> Phrase {
 }
 
 /// Returns the label of a leader's own entry, if the keys that it lets expire are known.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn label_expiry(cluster: &Cluster, index: Index, entry: &Entry) -> Option<String> {
     let (key, count) = facts::find_expiring_keys(cluster, index, entry)?;
     let key = shown::whole(&key);
@@ -63,7 +61,6 @@ pub(super) fn label_expiry(cluster: &Cluster, index: Index, entry: &Entry) -> Op
 }
 
 /// Says which keys have expired. The first few are named, and the others are counted.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_expiries(expiries: &[&Expiry]) -> Phrase {
     let mut keys = Vec::new();
     let mut count: usize = expiries.iter().map(|expiry| expiry.count).sum();

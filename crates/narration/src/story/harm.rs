@@ -35,14 +35,12 @@ const MAIN_GUARANTEES: [Invariant; 4] = [
 ];
 
 /// Returns the red line about the whole run; `None` if no guarantee is broken and no committed entry is lost.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn write_red_line(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<String> {
     let sentences = list_sentences(cluster, violations, events, Time(0));
     (!sentences.is_empty()).then(|| join_sentences(sentences))
 }
 
 /// Returns the sentences about the harm that was done at `since` or later: what happened, and then what allowed it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn list_sentences(
     cluster: &Cluster,
     violations: &[Violation],
@@ -53,7 +51,6 @@ pub fn list_sentences(
 }
 
 /// Says what harm was done, without naming the broken guarantee; `None` if there was no harm.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_for_beginners(
     cluster: &Cluster,
     violations: &[Violation],
@@ -95,7 +92,6 @@ fn choose_violation(violations: &[Violation]) -> Option<&Violation> {
 }
 
 /// Says what has happened in one violation, in the sentences of the red line.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_violation(cluster: &Cluster, violation: &Violation, events: &[Event]) -> String {
     // Which two servers the check has compared matters less than the write that is gone.
     let is_lost = lost_entries(cluster).iter().any(|lost| Some(lost.index) == violation.index);
@@ -106,7 +102,6 @@ pub fn describe_violation(cluster: &Cluster, violation: &Violation, events: &[Ev
 
 /// Returns when the latest harm was done. A lost entry breaks guarantees again at later elections, and whenever a store
 /// that applied it is compared with another. That is no new harm.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_latest(cluster: &Cluster, violations: &[Violation]) -> Time {
     let is_echo = |violation: &Violation, lost: Index| {
         violation.index == Some(lost) || violation.invariant == Invariant::StateMachineSafety
@@ -118,7 +113,6 @@ pub fn find_latest(cluster: &Cluster, violations: &[Violation]) -> Time {
 
 /// Returns the violations, and one more for the latest wrong answer that repeats an earlier harm. The check reports only the
 /// first wrong answer for each key, because no order of that key's calls is left to judge the later ones by.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn add_latest_repeat<'a>(cluster: &Cluster, violations: &'a [Violation]) -> Cow<'a, [Violation]> {
     let mut all = Cow::Borrowed(violations);
     let Some(reported) = violations.iter().rfind(|it| it.invariant == Invariant::Linearizability) else {
@@ -144,7 +138,6 @@ fn has_wrong_answer(call: &Call) -> bool {
 
 /// Returns whether the harm goes on: two servers lead one term, two leaders have saved different entries, or two stores
 /// contradict each other.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn is_ongoing(cluster: &Cluster) -> bool {
     let leaders: Vec<&Server> = facts::running_servers(cluster).filter(|it| it.is_leader()).collect();
     let has_twin =

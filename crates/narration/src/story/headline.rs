@@ -230,7 +230,6 @@ fn list_askers(cluster: &Cluster, is_wanted: &dyn Fn(ServerId) -> bool) -> Vec<S
 }
 
 /// Says that several candidates compete on the larger side of a split, or that they have tied; `None` otherwise.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_contest(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
     let side = scene.majority_side.as_ref()?;
     match &list_askers(cluster, &|id| side.contains(&id))[..] {
@@ -246,7 +245,6 @@ fn describe_contest(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
 }
 
 /// Says who leads. Unlike the other headlines, this one is also true while a rule is off.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn name_leaders(cluster: &Cluster) -> Phrase {
     match &Vec::from_iter(running_servers(cluster).filter(|it| it.is_leader()).map(|it| it.id))[..] {
         [] => phrase!("story.modified.nobody"),

@@ -57,7 +57,6 @@ pub(super) fn describe_hidden_trouble(cluster: &Cluster, scene: &Scene) -> Optio
 
 /// Returns a verdict that names the `doubt`, such as lost messages, and a sentence that explains it. Neither promises
 /// that a write will be saved.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn describe_doubt(scene: &Scene, doubt: Doubt) -> (Phrase, Phrase) {
     match doubt {
         Doubt::TotalLoss => (phrase!("story.loss.all"), phrase!("story.loss.all.means")),

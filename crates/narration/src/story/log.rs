@@ -358,7 +358,6 @@ impl LogTable {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn name_repeat(repeat: &RepeatedEntry) -> String {
     phrase!("log.repeats", index = repeat.index, original = repeat.original).to_string()
 }

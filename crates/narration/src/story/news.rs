@@ -120,7 +120,6 @@ pub(super) fn describe_old_value(call: &Call) -> Option<Phrase> {
 
 /// Returns the most important event in which a held message arrived because of the statement in `act`; `None` if that
 /// statement released nothing, or nothing has arrived yet.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn late_arrival<'a>(events: &'a [Event], act: &'a Event) -> Option<&'a Event> {
     let Trigger::Act(statement) = &act.trigger else { return None };
     match **statement {

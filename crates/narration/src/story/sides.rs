@@ -35,7 +35,6 @@ pub fn sides(cluster: &Cluster) -> Vec<Side> {
 }
 
 /// Returns whether the network is split, and the link between two servers works.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn share_side(cluster: &Cluster, one: ServerId, other: ServerId) -> bool {
     cluster.network.any_cut() && cluster.can_talk(one, other) && connected_groups(cluster).len() > 1
 }

@@ -42,7 +42,6 @@ pub fn voter_groups(cluster: &Cluster) -> Vec<VoterGroup> {
     if servers().all(agrees) { Vec::new() } else { list_groups(cluster, servers().collect()) }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_groups(cluster: &Cluster, mut servers: Vec<&Server>) -> Vec<VoterGroup> {
     let is_joint = configuration(cluster).is_some_and(|members| members.is_joint())
         || servers.iter().any(|it| it.configuration().is_joint()) && has_open_change(cluster);
@@ -101,7 +100,6 @@ pub(super) fn describe_joint_event(cluster: &Cluster, event: &Event) -> Option<S
     log.configuration_at(index).1.is_joint().then(|| describe_joint_note(*s, note))?
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_joint_note(s: ServerId, note: &Note) -> Option<Sentence> {
     let text = match note {
         Note::Committed { index, by: CommittedBy::Majority } => {

@@ -49,7 +49,6 @@ pub fn number_for_x(command: &Command) -> Option<u64> {
 }
 
 /// Returns the highest value of x in any server's store. On real servers it may predate the recording.
-#[inline(never)]
 fn stored_value(cluster: &Cluster) -> u64 {
     let numbers = cluster.machines.values().filter_map(|machine| {
         let Contents::String(text) = &machine.host.as_ref()?.store.get(b"x")?.value else { return None };
@@ -126,7 +125,6 @@ pub(super) fn describe_previous_write(cluster: &Cluster, scene: &Scene) -> Optio
 }
 
 /// Says that a committed entry is lost, and names it if it is a write.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn describe_loss(cluster: &Cluster) -> Phrase {
     for entry in facts::lost_entries(cluster).iter().rev() {
         if let Payload::Command(bytes) = &entry.payload

@@ -52,7 +52,6 @@ pub(crate) fn describe_result(
 
 /// Returns the sentences that say why the candidate `s` has lost its election, and a sentence that says what happens
 /// next. Returns `None` unless `s` is a candidate that has lost.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Option<(Vec<Phrase>, Phrase)> {
     let result = describe_result(cluster, s, |rivals| Slot::list(rivals))?;
     let server = running_server(cluster, s)?;
@@ -93,7 +92,6 @@ pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Optio
 }
 
 /// Describes the latest refused votes in these events, and the rules that caused them; `None` if no vote was refused.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe_refusals(events: &[Event]) -> Option<(Vec<Phrase>, Vec<Phrase>)> {
     let mut pairs = Vec::new();
     let mut refusals = Vec::new();

@@ -32,7 +32,6 @@ pub struct Explanation {
 
 impl Explanation {
     /// Adds a second fault and its repair, unless the remedy repairs that fault already.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn with_fault(mut self, cause: String, advice: String, remedy: Vec<Statement>) -> Explanation {
         if remedy.is_empty() || !remedy.iter().all(|statement| self.remedy.contains(statement)) {
             self.cause = join_sentences([self.cause, cause]);

@@ -69,7 +69,6 @@ impl Obstacle {
 
 /// Returns the kinds of fault that keep `server` from committing, or everybody if nobody else can either. A kind counts if
 /// it does that alone, or if it is needed in a combination that does.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find_decisive_obstacles(cluster: &Cluster, server: &Server) -> Vec<Obstacle> {
     let members = server.configuration();
     // A set of kinds is a bit mask over `Obstacle::ALL`.
@@ -407,7 +406,6 @@ fn describe_loyal_servers(cluster: &Cluster, leader: ServerId) -> Option<Phrase>
 }
 
 /// Explains that nobody can be elected, because the only servers that reach a majority lack entries.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn explain_outdated_hubs(cluster: &Cluster) -> Option<Explanation> {
     let NextElection::LogsBehind(hubs) = NextElection::of(cluster) else { return None };
     let sentences = Sentences {

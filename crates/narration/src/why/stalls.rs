@@ -58,7 +58,6 @@ pub(super) fn explain_as_cuts(
     Some(explanation)
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn add_end_of_loss(cluster: &Cluster, explanation: &mut Explanation) {
     explanation.remedy.retain(|statement| match statement {
         Statement::Heal(None) => cluster.network.any_cut(),
@@ -74,7 +73,6 @@ fn add_end_of_loss(cluster: &Cluster, explanation: &mut Explanation) {
 }
 
 /// Explains a network that loses messages; `None` if it loses none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain_loss(cluster: &Cluster) -> Option<Explanation> {
     let lasts = lasting_leader(cluster)
         .map(|(s, since)| phrase!("follows.loss.lasts", s = s, time = span(cluster.now - since)));
@@ -97,7 +95,6 @@ pub(crate) fn explain_loss(cluster: &Cluster) -> Option<Explanation> {
 /// Explains a leader whose older entries or reads wait for an entry of its own term; `None` if there is none.
 ///
 /// Switching the no-op on isn't the remedy, because a leader appends it only when it is elected.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn explain_missing_entry(cluster: &Cluster) -> Option<Explanation> {
     let leader = prospects::leader_without_own_entry(cluster)?;
     let is_full = Doubt::of(cluster) == Some(Doubt::FullLog);
@@ -134,7 +131,6 @@ pub(super) fn longer_client_timeout(cluster: &Cluster) -> Option<Setting> {
 }
 
 /// Explains that clients stop waiting before a healthy cluster can answer; `None` if they wait long enough.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain_client_timeout(cluster: &Cluster) -> Option<Explanation> {
     let longer = longer_client_timeout(cluster)?;
     let takes = span(prospects::time_beyond_client_timeout(&cluster.settings)?);

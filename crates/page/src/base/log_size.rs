@@ -43,7 +43,6 @@ impl TypeSize {
 
     /// Returns the largest type with which a table fits a width and a height in pixels. If `is_final`, the table keeps no
     /// room for notes or for further writes.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     #[must_use]
     pub fn grow(self, table: &LogTable, (width, height): (f64, f64), is_final: bool) -> TypeSize {
         let has_only_boxes = !table.is_empty() && table.columns.iter().all(|column| !column.has_label);

@@ -4,7 +4,6 @@ use crate::raft::rules::Rule;
 use crate::words::language::{name_rule, phrase};
 
 /// Returns the paper's name for a rule with its section, such as `Election restriction (§5.4.1)`; `None` if it has none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn cite_name(rule: Rule) -> Option<String> {
     let (name, section) = match rule {
         Rule::RefuseStaleTerm => (phrase!("named.stale_term"), "5.1"),

@@ -38,7 +38,6 @@ pub(crate) fn read_bank(text: Result<String, String>) -> LoadState<Bank> {
 
 impl Round {
     /// Draws the cases if that is still to do, and replays the case to show. Does nothing until the bank has loaded.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn sync(&mut self, course: &Course) {
         let LoadState::Here(bank) = course.bank() else { return };
         if self.state.cases.is_empty() {

@@ -59,7 +59,6 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update_scene(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
     let wall = wall.filter(|_| run.timeline.playback().playing);
     run.chart.age += wall.unwrap_or(MAX_SCENE_AGE);
@@ -122,7 +121,6 @@ pub fn find_range(page: &RunPage) -> Option<TimeRange> {
 }
 
 /// Says why the chosen range can't be shown; `None` if it can, or none is chosen.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_bad_range(page: &RunPage) -> Option<Phrase> {
     let range = page.run.chart.range.filter(|_| find_range(page).is_none())?;
     let end =
@@ -133,7 +131,6 @@ pub fn describe_bad_range(page: &RunPage) -> Option<Phrase> {
     })
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(run: &mut Run, role: &Role, cx: &mut Context, action: ChartAction) {
     match action {
         ChartAction::ChooseRange(range) => run.chart.range = range,

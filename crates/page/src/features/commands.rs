@@ -147,7 +147,6 @@ pub(crate) fn execute(
 }
 
 /// Gives a line's requests to another client if the visitor has named theirs, but not in this line.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn avoid_named_clients(commands: &Commands, timeline: &Timeline, line: &mut EnteredLine) {
     let named = commands.find_named_clients(timeline);
     let cluster = &timeline.player().checked().cluster;
@@ -299,7 +298,6 @@ fn run_statement(
 }
 
 /// Runs a waiting command before its turn, at the end of its branch.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn send_now(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
     if !run.timeline.is_present() {
         let end = Moment::end_of(run.timeline.latest());
@@ -313,7 +311,6 @@ pub fn send_now(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId)
 }
 
 /// Takes a waiting command out of the queue, as a step that can be undone.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn cancel(run: &mut Run, role: &Role, cx: &mut Context, id: WaitingId) {
     if run.commands.queue.get(id).is_none() {
         return;

@@ -95,7 +95,6 @@ fn begin(
 
 impl Compare {
     /// Does one frame's part of the comparison that is under way.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn continue_job(&mut self, timeline: &mut Timeline) {
         timeline.set_job(None);
         if let Some(pending) = self.pending.take() {

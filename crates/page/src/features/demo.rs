@@ -102,7 +102,6 @@ pub(crate) fn moment_after(act: &Timed) -> Moment {
 
 /// Makes a "what if" that has just got a caption part of the demo, which is the branch `story`. The visitor left that
 /// branch at `left_at`. The demo's later lines follow the new ones, delayed by the time that those take.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn adopt_what_if(run: &mut Run, role: &mut Role, cx: &mut Context, story: u32, left_at: Time) {
     let Some(branch) = run.branches.get(story).cloned() else { return };
     let own = run.timeline.player().recording();

@@ -121,7 +121,6 @@ pub(crate) fn find_open_row(library_tab: Option<LibraryTab>) -> Option<&'static 
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn fragment(marked: Option<u8>) -> String {
     find_id(marked).map_or_else(|| FRAGMENT.into(), |id| format!("{FRAGMENT}={id}"))
 }

@@ -59,7 +59,6 @@ pub fn adapt_offer(page: &RunPage, offer: Offer) -> Offer {
 
 /// Shows the short answer to *Why?*, or explains the selected message. A simulated run waits meanwhile, so that the answer
 /// can be read.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn explain(run: &mut Run, role: &mut Role, cx: &mut Context) {
     if let Some(message) = why::selected_message(&cx.page(run, role)) {
         return why::update(run, role, cx, ExplainAction::Of(message));
@@ -208,7 +207,6 @@ pub fn write_headline(page: &RunPage, narration: &Narration) -> String {
 
 /// Returns a lesson's headline about harm. A lesson for beginners hasn't introduced the guarantees' names, even if the
 /// visitor has chosen the paper's words.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_harm(page: &RunPage) -> Option<String> {
     let frame = page.run.timeline.frame();
     let events = page.run.timeline.player().events();

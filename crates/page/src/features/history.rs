@@ -63,7 +63,6 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState>) {
     let mut view = lesson.and_then(LessonState::chosen_view);
     if lesson.is_some() && view.is_none() {
@@ -91,7 +90,6 @@ fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find_needs(page: &RunPage) -> Needs {
     let given = page.run.timeline.player().recording().setup.given.iter();
     Needs {
@@ -104,7 +102,6 @@ fn find_needs(page: &RunPage) -> Needs {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(viewport: &mut Viewport, timeline: &Timeline, needs: Needs, wall: Option<f64>) {
     let is_real_time = timeline.min_visible_flight().0 > 0;
     let wall = wall.filter(|_| timeline.playback().is_advancing() && !timeline.playback().reduced_motion);

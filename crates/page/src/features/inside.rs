@@ -39,7 +39,6 @@ impl Inside {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn refresh(&mut self, timeline: &Timeline, selection: Option<Selection>, role: &Role, wall: Option<f64>) {
         let now = self.find_viewpoint(timeline, selection);
         self.age += wall.unwrap_or(0.0);
@@ -93,7 +92,6 @@ impl Inside {
     }
 
     /// Returns whether *Guess first* is on, and has a check or a decision left in this direction.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn has_more_to_guess(
         &self,
         timeline: &Timeline,

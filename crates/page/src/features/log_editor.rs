@@ -20,7 +20,6 @@ use crate::timeline::Timeline;
 use crate::words::language::{Phrase, phrase};
 
 /// Opens the editor with the present logs. Earlier edits of the same logs are kept.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open(editor: &mut Option<Rc<LogEditor>>, timeline: &Timeline, screen: &mut Screen) {
     screen.dialog = None;
     let logs = starting_logs::read(&timeline.frame().cluster);
@@ -55,7 +54,6 @@ pub fn current(page: &Page) -> Option<Rc<LogEditor>> {
 }
 
 /// Applies an edit to what [`current`] has returned. `own` is where a run keeps its editor; `None` in a log puzzle.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(
     own: Option<&mut Option<Rc<LogEditor>>>,
     cx: &mut Context,

@@ -146,7 +146,6 @@ pub fn accept(open: &mut Puzzles, solution: Solution) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(open: &mut Puzzles, cx: &mut Context, msg: PuzzleAction) {
     match msg {
         // The shell opens the puzzles.

@@ -94,7 +94,6 @@ impl Live {
     }
 
     /// Takes the recording's next lines. Returns whether they end a wait.
-    #[inline(never)]
     pub fn receive(&mut self, text: &str) -> bool {
         self.feed.iter_mut().for_each(|feed| feed.push(text));
         self.silence = 0.0;

@@ -56,7 +56,6 @@ fn add_code(marking: &mut Marking, cx: &mut Context, code: String) {
 }
 
 /// Finds the codes in a file's text, or says why it can't be read.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn read_file(name: &str, text: &str) -> Result<Source, String> {
     Source::from_text(name, text).map_err(|why| describe_rejection(name, why))
 }
@@ -66,7 +65,6 @@ fn describe_rejection(name: &str, why: Rejection) -> String {
 }
 
 /// Opens the table with further files. One that is there already isn't added again.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn add_files(marking: &mut Marking, cx: &mut Context, files: Vec<Result<Source, String>>) {
     show(marking, cx, None);
     let unread: Vec<String> = files.iter().filter_map(|file| file.as_ref().err().cloned()).collect();
@@ -83,7 +81,6 @@ fn add_files(marking: &mut Marking, cx: &mut Context, files: Vec<Result<Source, 
 
 /// Returns the JSON that a tab stores of the table; empty if it is too large. A long pasted text becomes a file, of which only
 /// the codes are kept.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn store(results: &Results, is_open: bool) -> String {
     let Results { text, files, homework, choices, .. } = results.clone();
     let Choices { columns, joined, aliases } = choices;
@@ -107,7 +104,6 @@ pub(crate) fn store(results: &Results, is_open: bool) -> String {
 }
 
 /// Brings back what [`store`] has returned. `may_open` says that the tab shows the same place as then.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn restore(marking: &mut Marking, cx: &mut Context, json: &str, may_open: bool) {
     let Ok(StoredMarks { is_open, text, files, homework, columns, joined, aliases }) =
         serde_json::from_str(json)
@@ -128,7 +124,6 @@ pub(crate) fn restore(marking: &mut Marking, cx: &mut Context, json: &str, may_o
 }
 
 /// Fills the table from the bookmark of an earlier release.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn restore_from_bookmark(
     marking: &mut Marking,
     cx: &mut Context,
@@ -152,7 +147,6 @@ pub(crate) fn restore_from_bookmark(
 }
 
 /// Changes the text or the files, and reads them again.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn edit(marking: &mut Marking, cx: &mut Context, change: &dyn Fn(&mut Results)) {
     let mut results = marking.open.as_deref().cloned().unwrap_or_default();
     change(&mut results);
@@ -160,7 +154,6 @@ fn edit(marking: &mut Marking, cx: &mut Context, change: &dyn Fn(&mut Results)) 
 }
 
 /// Fills the table with the codes of a text and files. They have yet to be judged.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn read(marking: &mut Marking, cx: &mut Context, earlier: Results) {
     let is_too_large = store(&earlier, true).is_empty();
     let Results { text, files, unread_files, homework, mut choices, class: earlier_class, .. } = earlier;
@@ -204,7 +197,6 @@ pub(crate) fn load_editions(marking: &mut Marking, cx: &mut Context) {
 }
 
 /// Judges the next batch of codes, and makes the list of marks after the last one.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn judge_next(marking: &mut Marking, course: &Course) {
     let (Some(results), LoadState::Here(sheets), LoadState::Here(index)) =
         (&mut marking.open, &marking.editions, course.index())
@@ -233,7 +225,6 @@ pub(crate) fn judge_next(marking: &mut Marking, course: &Course) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(marking: &mut Marking, cx: &mut Context, action: MarksAction) {
     match action {
         MarksAction::Show(text) => show(marking, cx, text),

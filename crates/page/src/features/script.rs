@@ -73,7 +73,6 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAct
 }
 
 /// Reads the case number `case_index` of a script, and runs its set-up.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn read_case(text: &str, case_index: usize) -> Result<ScriptRunner, String> {
     let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
     let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
@@ -110,7 +109,6 @@ fn spell_statement(sources: &[Source], at: usize) -> String {
 }
 
 /// Opens the run as a story once the script has ended, if it has captions.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_story_at_end(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let has_ended =
         run.script.as_ref().is_some_and(|script| script.next().is_none() && !run.timeline.runs_script());
@@ -168,7 +166,6 @@ fn start(progress: &mut Rc<ScriptProgress>, timeline: &mut Timeline, stops_after
 }
 
 /// Runs one frame's batch of lines.
-#[inline(never)]
 pub(crate) fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let first = last_event_id(run.timeline.player()).0;
     let mut lines = 0;

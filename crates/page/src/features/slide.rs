@@ -47,7 +47,6 @@ pub enum SlideSubject {
 
 impl SlideSubject {
     /// Returns the subject of the open slide. `pointing` is what its caption names.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn choose(page: &RunPage, pointing: &Pointing) -> SlideSubject {
         if has_decision(page) {
             SlideSubject::CloseUp
@@ -72,7 +71,6 @@ pub fn is_open(page: &Page) -> bool {
     page.surface.has_slides() && is_presented_stop(page)
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn is_presented_stop(page: &Page) -> bool {
     let layout = page.layout();
     match layout.narrator {

@@ -34,7 +34,6 @@ use crate::timeline::stop_search::{PressKind, find_end_of_repeats};
 use crate::words::language::phrase;
 
 /// Plays to the next stop, or returns to the previous one. At either end, it goes on with the lecture.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction) {
     if direction == Direction::Onward && Navigator::new(run, role, cx).arrive_at_once() {
         return;
@@ -178,7 +177,6 @@ pub struct Navigator<'a> {
 }
 
 impl<'a> Navigator<'a> {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn new(run: &'a mut Run, role: &Role, cx: &'a mut Context) -> Navigator<'a> {
         Navigator {
             are_captions_told: notes::are_told(&cx.page(run, role)),
@@ -189,7 +187,6 @@ impl<'a> Navigator<'a> {
     }
 
     /// Goes to the next or previous automatic stop, even if the run has captions.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn go_to_automatic_stop(&mut self, direction: Direction) {
         self.run.timeline.finish_seek();
         if direction == Direction::Onward && self.arrive_at_once() {
@@ -227,7 +224,6 @@ impl<'a> Navigator<'a> {
     }
 
     /// Skips to the stop that *Next* is playing to. Returns `false` if there is none.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn arrive_at_once(&mut self) -> bool {
         let Some(segment) =
             self.run.timeline.segment_mut().take_if(|segment| segment.kind == SegmentKind::Story)
@@ -278,7 +274,6 @@ pub fn sync(run: &mut Run, role: &mut Role, cx: &mut Context) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn sync_captions(run: &mut Run, role: &Role, cx: &mut Context) {
     demo::update_marks(&mut run.demo, run.timeline.player());
     notes::update_ending(run, role, cx);

@@ -98,7 +98,6 @@ impl Activity {
     }
 
     /// Gives a lesson that is loading a run. Returns `false`, and does nothing, for any other activity.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn begin_lesson(&mut self, cx: &Context) -> bool {
         let Activity::Loading(lesson) = self else { return false };
         let mut run = Box::new(Run::fresh());

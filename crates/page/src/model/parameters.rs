@@ -12,7 +12,6 @@ use crate::recording::link::locks::Locks;
 pub struct Parameters(Vec<(String, String)>);
 
 impl Parameters {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn parse(fragment: &str) -> Parameters {
         let text = percent_decode_str(fragment.strip_prefix('#').unwrap_or(fragment)).decode_utf8_lossy();
         let mut pairs = Vec::new();

@@ -278,7 +278,6 @@ impl Policy {
         if refuses_none { Ok(()) } else { self.resolve_each_line(script) }
     }
 
-    #[inline(never)] // Keeps the parser out of the code that a first visit loads.
     fn resolve_each_line(&self, script: &str) -> Result<(), Refusal> {
         parse_lines(script).try_for_each(|line| self.resolve_line(&line).map(drop))
     }

@@ -74,7 +74,6 @@ pub enum Target {
 
 impl Route {
     /// Parses a fragment, or a text such as a mail that contains a link to a run, a lecture or an own lesson.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn parse(text: &str) -> Route {
         if let Some(encoded) = text.strip_prefix(link::PREFIX) {
             let (text, rest) = link::split(encoded);

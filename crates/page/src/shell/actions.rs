@@ -26,7 +26,6 @@ use crate::shell::update::finish;
 use crate::timeline::Timeline;
 
 /// Carries out an action, unless it is refused.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn act(model: &mut Model, action: Action) {
     let action = interpret(&model.page(), action);
     // Views send these by themselves when they appear.

@@ -61,7 +61,6 @@ use crate::shell::{self, exercises, next, saving, scenarios, search, settings, s
 use crate::timeline::job::SkipTarget;
 use crate::words::language::{name_rule, phrase};
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn dispatch(model: &mut Model, action: Action) {
     match action {
         Action::Command(command) => {

@@ -14,7 +14,6 @@ use crate::shell::lessons;
 use crate::shell::model::Model;
 
 /// Shows a table. If it is open already, it keeps its text and the answer that was given.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_table(model: &mut Model, mode: Mode) {
     let new = puzzles::start(mode);
     let has_error = matches!(new.mode(), Mode::Own { error: Some(_), .. });
@@ -27,7 +26,6 @@ pub(crate) fn open_table(model: &mut Model, mode: Mode) {
 }
 
 /// Opens a round or a case, unless it is open already.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_round(model: &mut Model, source: Source) {
     if model.page().practice().is_some_and(|open| *open.source() == source && !open.is_over()) {
         model.place.screen.dialog = None;

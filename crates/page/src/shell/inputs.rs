@@ -51,7 +51,6 @@ pub(super) fn receive(model: &mut Model, input: Input) -> bool {
         .is_some_and(|run| changes_highlights(std::mem::replace(&mut run.hovered, hovered), hovered))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(model: &mut Model, input: Input) {
     if matches!(
         input,

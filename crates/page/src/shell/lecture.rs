@@ -22,7 +22,6 @@ use crate::shell::model::Model;
 use crate::shell::{drafts, saving, sharing};
 use crate::words::language::phrase;
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, action: LectureAction) {
     model.place.lecture.set_status(String::new());
     match action {
@@ -48,7 +47,6 @@ pub fn update(model: &mut Model, action: LectureAction) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn go(model: &mut Model, destination: Option<Destination>) {
     let (target, arrival) = match destination {
         Some(Destination::Target(target, arrival)) => (target, arrival),
@@ -111,7 +109,6 @@ pub fn arrive(model: &mut Model, Arrival { cursor, direction, is_start }: Arriva
 }
 
 /// Brings the lecture up to date after a message.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn sync(model: &mut Model) {
     if !model.surface.is_embedded && model.visitor.lecture.request_items() {
         model.request_storage(Request::Refresh);

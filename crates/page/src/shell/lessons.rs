@@ -94,7 +94,6 @@ pub fn leave(model: &mut Model) {
 }
 
 /// Applies an action to the table of result codes, which opens in place of a lesson.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update_marks(model: &mut Model, action: MarksAction) {
     let opens = matches!(action, MarksAction::Show(_) | MarksAction::AddCode(_) | MarksAction::AddFiles(_));
     if opens

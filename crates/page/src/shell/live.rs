@@ -16,7 +16,6 @@ use crate::why::Subject;
 use crate::words::language::phrase;
 
 /// Connects to the cluster that serves the page, and shows it.
-#[inline(never)]
 pub fn open(model: &mut Model) {
     if !model.surface.offers_detours() {
         return warn(&mut model.place, phrase!("live.embedded_page").text().into());
@@ -51,7 +50,6 @@ fn start(model: &mut Model) {
     live.return_to_present(model.place.activity.run_mut());
 }
 
-#[inline(never)]
 pub fn take_report(model: &mut Model, report: LiveReport) {
     let is_connecting = model.activity().is_connecting();
     let Some(live) = &mut model.services.live else { return };
@@ -74,7 +72,6 @@ pub fn take_report(model: &mut Model, report: LiveReport) {
 }
 
 /// Handles a press on the cluster's bar.
-#[inline(never)]
 pub fn press(model: &mut Model, action: LiveAction) {
     let Some(live) = &mut model.services.live else { return };
     match (action, model.place.activity.run_mut()) {
@@ -94,7 +91,6 @@ pub fn press(model: &mut Model, action: LiveAction) {
 }
 
 /// Goes to the cluster's present, if the open run is the cluster's own. Returns whether it is.
-#[inline(never)]
 pub(crate) fn go_to_present(model: &mut Model) -> bool {
     let is_real = model.page().with_run().is_some_and(|page| shows_real_run(&page));
     if is_real {
@@ -104,7 +100,6 @@ pub(crate) fn go_to_present(model: &mut Model) -> bool {
 }
 
 /// Goes on with the live view after a pause, unless the playhead has moved meanwhile. Returns whether it does.
-#[inline(never)]
 pub fn catch_up(model: &mut Model) -> bool {
     let was_at_present =
         |run: &Run| run.timeline.now() == run.timeline.latest() && run.timeline.playback().slowdown() == 1;
@@ -112,7 +107,6 @@ pub fn catch_up(model: &mut Model) -> bool {
 }
 
 /// Lets `wall` microseconds pass in the present or the past of real servers.
-#[inline(never)]
 pub fn tick(model: &mut Model, wall: f64) {
     if let Some(run) = model.activity().run().filter(|run| !run.timeline.tracks_real_time()) {
         let has_returned = watching::is_at_end(&run.timeline) && go_to_present(model);

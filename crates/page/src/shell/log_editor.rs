@@ -7,7 +7,6 @@ use crate::shell::model::Model;
 use crate::shell::saving;
 
 /// Applies an action. A run starts paused and under a new name. If it can't, the open run stays open.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, action: LogEditorAction) {
     let Some(editor) = log_editor::current(&model.page()) else { return };
     if action != LogEditorAction::Start {

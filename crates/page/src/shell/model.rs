@@ -108,7 +108,6 @@ impl Model {
     }
 
     /// Asks the page to do something with the storage after its next render.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn request_storage(&mut self, request: pending::Request) {
         self.services.pending.requests.push(request);
     }

@@ -25,7 +25,6 @@ use crate::shell::model::Model;
 
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
 /// guide shows in place of *Next*, for the caller to apply.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     model.place.screen.notice.take_if(|notice| playing::is_about_end(notice));
     if direction == Direction::Onward

@@ -48,7 +48,6 @@ pub(super) fn deliver(model: &mut Model, ticket: Ticket, reply: Reply) -> bool {
     true
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(model: &mut Model, reply: Reply) {
     match reply {
         // `deliver` handles it.
@@ -107,7 +106,6 @@ fn update(model: &mut Model, reply: Reply) {
 }
 
 /// Offers a file that has arrived after the visitor went on with something else.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn offer_file(notice: &mut Option<Notice>, name: String, text: Result<String, String>) {
     *notice = Some(Notice::new(
         name.clone(),

@@ -79,7 +79,6 @@ impl Model {
     }
 
     /// Lends the course to a handler. Until the handler returns, its context shows the course as it was before.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn with_course(&mut self, handle: impl FnOnce(&mut Rc<Course>, &mut Context)) {
         let mut course = self.visitor.course.clone();
         handle(&mut course, &mut self.split().1);
@@ -88,7 +87,6 @@ impl Model {
     }
 
     /// Like [`Model::with_course`], for the table of result codes.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn with_marking(&mut self, handle: impl FnOnce(&mut Marking, &mut Context)) {
         let mut marking = self.visitor.marking.clone();
         handle(&mut marking, &mut self.split().1);
@@ -97,7 +95,6 @@ impl Model {
     }
 
     /// Like [`Model::with_course`], for the place's part in a lecture and the visitor's own lecture.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn with_lecture<T>(
         &mut self,
         handle: impl FnOnce(&mut Lecture, &mut OwnLecture, &mut Context) -> T,
@@ -160,7 +157,6 @@ fn carry_out(model: &mut Model) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn carry_out_one(model: &mut Model, request: Request) {
     match request {
         Request::Go(to) => _ = model.go(to),

@@ -40,7 +40,6 @@ pub(crate) fn on_worker_message(model: &mut Model, report: Option<WorkerReport>)
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn open_result(model: &mut Model) {
     let search = model.services.search.clone();
     let Some((rule, best)) = search.result() else { return };

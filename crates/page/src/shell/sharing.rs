@@ -71,7 +71,6 @@ pub fn open(model: &mut Model, fragment: &str) {
 }
 
 /// Opens a route's target, and adds its locks.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_route(model: &mut Model, route: Route) {
     let earlier_notice = model.place.screen.notice.clone();
     if let Err(why) = open_target(model, route.target) {

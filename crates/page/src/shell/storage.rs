@@ -22,7 +22,6 @@ use crate::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Runs a side effect. One that doesn't concern the storage does nothing.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> Vec<Msg> {
     let student_id = model.visitor.course.student_id();
     let mut access = Access::new(storage, model);
@@ -64,7 +63,6 @@ pub fn has_open_work(page: &Page) -> bool {
 
 /// Saves the open run or attempt as the page closes, when the model can only be read. Returns a copy of the model that knows of that
 /// save, and the messages that let the model catch up if the page stays after all.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn save_by_copy(storage: &dyn Storage, model: &Model) -> (Model, Vec<Msg>) {
     let mut copy = model.clone();
     if copy.page().lesson().is_some_and(|lesson| attempt::is_open(lesson)) {
@@ -86,7 +84,6 @@ pub fn save_by_copy(storage: &dyn Storage, model: &Model) -> (Model, Vec<Msg>) {
 }
 
 /// Runs the pending requests. Call it after the side effects, which may save a run that a request needs.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_requests(storage: &dyn Storage, model: &mut Model) -> Vec<Msg> {
     let requests = take(&mut model.services.pending.requests);
     if requests.is_empty() {

@@ -43,7 +43,6 @@ pub(crate) fn lost_in(events: &[Event]) -> Vec<LostMark> {
 /// A message that a cut link or a crashed server has swallowed is left out once the link or the server works again, because
 /// its mark would suggest that the fault is still there. While the clock is off, no mark ages. A loss at a cut then counts
 /// only during its own statement, and a loss at a crashed server only in its own event.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 pub(crate) fn list_current_losses(events: &[Event], cluster: &Cluster) -> Vec<LostMark> {
     let is_note =
         |event: &Event| matches!(&event.trigger, Trigger::Act(it) if matches!(**it, Statement::Note(_)));

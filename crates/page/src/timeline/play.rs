@@ -69,7 +69,6 @@ impl Timeline {
     }
 
     /// Plays on for `wall` microseconds of real time, or with `None` skips to the next note or the end.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn play_on(&mut self, wall: Option<f64>) {
         let Some(segment) = &mut self.segment else { return };
         if segment.advance(&mut self.player, wall, self.playback.slowdown()) {

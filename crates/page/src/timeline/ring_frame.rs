@@ -72,7 +72,6 @@ impl RingFrame {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn differ_only_on_the_canvas(one: &Cluster, other: &Cluster, min_flight: Micros) -> bool {
     let role = |machine: &Machine| {
         (words::role(machine), machine.host.as_ref().map(|host| host.server.current_term))

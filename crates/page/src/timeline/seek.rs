@@ -53,7 +53,6 @@ impl Timeline {
     }
 
     /// Does one frame's part of the seek to `goal`.
-    #[inline(never)]
     pub(crate) fn continue_seek(&mut self, goal: Moment) {
         let has_arrived = self.play_slice(goal.at, EVENTS_PER_BATCH);
         self.end_slice(goal, has_arrived);
@@ -69,7 +68,6 @@ impl Timeline {
 
     /// Goes on with an unfinished seek however long that takes, up to a limit of events. This is for a caller that can't wait
     /// for frames.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn complete_seek(&mut self) {
         if let Some(goal) = self.seek_target() {
             let has_arrived = self.player.seek_towards(goal.at, MAX_SLICE_EVENTS);

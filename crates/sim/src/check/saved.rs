@@ -6,7 +6,6 @@ use crate::sim::cluster::Cluster;
 use crate::store::{Command, MAX_TTL, Record, Value};
 
 /// Returns a history that begins with the contents of the saved stores. Their revisions aren't checked.
-#[inline(never)]
 pub(super) fn history(cluster: &Cluster) -> History {
     let (store, undecided) = cluster.decided_state();
     let happened = store.records().flat_map(|(key, record)| commands_to_recreate(key, record)).collect();

@@ -78,7 +78,6 @@ fn has_slow_write(machine: &Machine) -> bool {
     machine.disk.pending.iter().any(|write| write.done - write.began > MAX_UNSEEN_WRITE)
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list(cluster: &Cluster, now: Time, is_still: bool) -> Vec<(ServerId, Activity)> {
     let mut all = Vec::new();
     for (id, machine) in &cluster.machines {

@@ -68,7 +68,6 @@ pub fn can_save_change(cluster: &Cluster, leader: &Server, change: &Change) -> b
 /// A configuration counts as soon as it is in the log (D 4.1), so the new voters decide. A leader that reaches two of four
 /// voters can therefore remove a third. The old voters are needed too in a joint change, and for the entry that makes a
 /// new server a learner first.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn has_majority_for(cluster: &Cluster, leader: &Server, change: &Change) -> bool {
     let old = leader.configuration();
     let mut new = Configuration { outgoing: None, ..old.clone() };
@@ -89,7 +88,6 @@ pub fn has_majority_for(cluster: &Cluster, leader: &Server, change: &Change) -> 
 impl ChangeObstacle {
     /// Returns what holds a change up now, or what would make a change that was too slow fail again. `None` for a change
     /// in any other state, and if its servers are in order.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(cluster: &Cluster, request: &ChangeRequest) -> Option<ChangeObstacle> {
         let is_learner = matches!(request.goal, ChangeGoal::Members(Change::Add { learner: true, .. }));
         let leader = match request.state {

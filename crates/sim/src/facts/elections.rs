@@ -51,14 +51,12 @@ pub enum OldLeader {
 
 impl Election {
     /// Returns the state of a server's election; `None` unless the server is a running candidate.
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     pub fn of(cluster: &Cluster, id: ServerId) -> Option<Election> {
         let server = candidate(cluster, id)?;
         Some(if has_lost(cluster, id) { classify_defeat(cluster, server) } else { Election::Open })
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn classify_defeat(cluster: &Cluster, loser: &Server) -> Election {
     if is_pre(loser) {
         return Election::Lost;
@@ -111,7 +109,6 @@ pub fn find_blocking_disks(cluster: &Cluster) -> Option<Vec<ServerId>> {
     (!full.is_empty() && !may_elect_without(cluster, &full)).then_some(full)
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn may_elect_without(cluster: &Cluster, full: &[ServerId]) -> bool {
     let may_win = |server: &Server| {
         let has_voted = |id: ServerId| {
@@ -131,7 +128,6 @@ fn may_elect_without(cluster: &Cluster, full: &[ServerId]) -> bool {
 
 /// Returns whether entries may still reach one of the `hubs` or their neighbours: from a leader, from a message that is
 /// under way, or from a candidate that wins with votes that it has already been given.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn may_logs_change(cluster: &Cluster, hubs: &[ServerId]) -> bool {
     let is_near = |id: ServerId| hubs.iter().any(|hub| cluster.can_talk(*hub, id));
     let near: Vec<ServerId> = cluster.machines.keys().copied().filter(|id| is_near(*id)).collect();

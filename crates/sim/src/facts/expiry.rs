@@ -33,7 +33,6 @@ pub enum TimeLeft {
 impl TimeLeft {
     /// Returns the countdown of a deadline in log time, at the simulation time `now`. Without a leader, it goes by the
     /// clock of the server that has applied the most.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(cluster: &Cluster, deadline: u64, now: Time) -> TimeLeft {
         let deadline = Time(deadline);
         let leader = cluster.leader();
@@ -80,7 +79,6 @@ pub fn recent_expiries(cluster: &Cluster) -> impl DoubleEndedIterator<Item = &Ex
 
 /// Returns the first of the keys that a leader's own entry lets expire, with the number of all those keys. Until the entry
 /// is applied, those are the keys that are overdue at its time. Returns `None` for other entries, and if no key is known.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_expiring_keys(cluster: &Cluster, index: Index, entry: &Entry) -> Option<(Bytes, usize)> {
     // A new leader's empty entry has a time too, so keys that became overdue during the election expire with it.
     if entry.payload != Payload::Noop && system_command(&entry.payload) != Some(SystemCommand::Expire) {
@@ -107,7 +105,6 @@ pub fn has_advanced_log_time(call: &Call) -> bool {
 
 /// Returns how much longer a key lives than `TTL` has answered, because a fast clock has moved the log's time beyond the
 /// clock of the server that answered. Returns `None` for other reads, and once the answer would be another.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_log_time_lead(cluster: &Cluster, call: &Call) -> Option<Micros> {
     let command = Some(&call.operation.command).filter(|it| it.reads_time() && it.reads_only())?;
     let machine = cluster.machines.get(&call.asked).filter(|_| !cluster.is_replay())?;
@@ -120,7 +117,6 @@ pub fn find_log_time_lead(cluster: &Cluster, call: &Call) -> Option<Micros> {
 
 /// Returns the leader, and by how much the log's time is ahead of its clock. The log's time stands still until the clock has
 /// caught up, so keys live that much longer. Returns `None` if it isn't noticeably ahead, or no key has a time to live.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_stalled_log_time(cluster: &Cluster) -> Option<(ServerId, Micros)> {
     let leader = cluster.leader().filter(|_| !cluster.is_replay())?;
     let machine = &cluster.machines[&leader];
@@ -140,7 +136,6 @@ pub enum LogTimeLag {
 
 impl LogTimeLag {
     /// Returns `None` if the lag made no difference to a read, or if a later entry has ended the lag.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(cluster: &Cluster, call: &Call) -> Option<LogTimeLag> {
         let Operation { command, revision: None, .. } = &*call.operation else { return None };
         let end = call.end.as_ref().filter(|_| command.reads_only() && !cluster.is_replay())?;

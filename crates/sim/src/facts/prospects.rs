@@ -81,7 +81,6 @@ fn is_far_off(cluster: &Cluster, machine: &Machine) -> bool {
 
 /// Returns whether none of the servers that `is_among` accepts can commit a new write, no matter whether the changes of
 /// members that are under way are completed or undone.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn is_hopeless(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
     let spreading = spreading_configurations(cluster);
     // A server may lead and commit while the entry that removes or demotes it is still uncommitted.
@@ -136,7 +135,6 @@ fn spreading_configurations(cluster: &Cluster) -> Vec<Configuration> {
 
 /// Returns whether no other running server will ever start an election, because each gets the heartbeats of `leader` in
 /// time.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn blocks_elections(cluster: &Cluster, leader: ServerId) -> bool {
     let options = &cluster.settings.server;
     let next_heartbeat = cluster.now + options.heartbeat + cluster.settings.link.latency.1;
@@ -165,7 +163,6 @@ pub fn is_at_rest(leader: &Server) -> bool {
 
 /// Returns whether any server's log has a configuration entry that isn't committed. If so, which servers can win an
 /// election depends on which servers receive that entry.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn has_open_change(cluster: &Cluster) -> bool {
     let is_change = |entry: &Entry| matches!(entry.payload, Payload::Configuration(_));
     let first_open = cluster.committed().last_index().next();
@@ -177,14 +174,12 @@ pub fn has_open_change(cluster: &Cluster) -> bool {
 }
 
 /// Returns whether one of the running voters that `is_among` accepts can reach a majority that would vote for it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn can_elect(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
     running_servers(cluster)
         .any(|it| is_among(it.id) && it.configuration().is_voter(it.id) && would_win(cluster, it))
 }
 
 /// Returns whether held messages keep the leader from its majority or, if no leader reaches one, any other server.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn is_held_up(cluster: &Cluster) -> bool {
     let held = cluster.network.in_flight.values().filter(|flight| flight.held);
     let links: Vec<_> = held.map(|flight| (flight.packet.from, flight.packet.to)).collect();
@@ -200,7 +195,6 @@ pub fn is_held_up(cluster: &Cluster) -> bool {
 }
 
 /// Returns whether the only doubt is `Doubt::SlowLinks`, and `leader` reaches a majority without using the slow links.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {
     let timing = Timing::of(cluster);
     let is_fast = |from: ServerId, to: ServerId| {

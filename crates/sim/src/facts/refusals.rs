@@ -27,7 +27,6 @@ enum Refused {
 ///
 /// A reply may wait for its sender's disk, so several decisions can come before the first reply is sent. The replies
 /// then leave in the order of their decisions, unless a crash loses them.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_refusal<'a>(events: &'a [Event], packet: &Packet) -> Option<(&'a Event, &'a EventDetail)> {
     let wanted = Some(classify_message(packet)?);
     let Party::Server(sender) = packet.from else { return None };

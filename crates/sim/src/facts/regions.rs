@@ -36,7 +36,6 @@ impl Regions {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn divide(cluster: &Cluster) -> Option<Regions> {
     let servers = SavedEntries::of(cluster).members();
     let mut links = Vec::new();

@@ -54,7 +54,6 @@ pub fn lost_entries(cluster: &Cluster) -> &[CommittedEntry] {
 
 /// Returns two leaders that have saved different entries at one index, and the first such index among their latest
 /// entries; `None` while Raft's guarantees hold.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_rival_commits(cluster: &Cluster) -> Option<([&Server; 2], Index)> {
     const MAX_COMPARED_ENTRIES: u64 = 64;
     let leaders: Vec<&Server> = SavedEntries::of(cluster).servers().filter(|it| it.is_leader()).collect();
@@ -132,7 +131,6 @@ impl<'a> SavedEntries<'a> {
     }
 
     /// Concludes from the servers' states whether an entry was saved before the run began.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn was_saved_before_start(&self, index: Index, term: Term) -> bool {
         let has_it = |log: &Log| log.term(index) == Some(term);
         self.servers().any(|server| index <= server.commit_index && has_it(&server.log))

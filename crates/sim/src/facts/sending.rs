@@ -46,7 +46,6 @@ pub fn is_announcing_commit(cluster: &Cluster, leader: ServerId, index: Index) -
 
 /// Returns whether entries or a part of a snapshot are on their way from a leader to a server, or the server's receipt
 /// for them is on its way back.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn is_sending_log(cluster: &Cluster, leader: ServerId, id: ServerId) -> bool {
     let is_receipt = |message: &Message| match message {
         Message::AppendEntriesReply(reply) => reply.success && reply.match_index > reply.prev_log_index,

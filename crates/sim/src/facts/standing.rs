@@ -134,7 +134,6 @@ pub fn is_deaf(cluster: &Cluster, id: ServerId) -> bool {
 }
 
 /// Returns a candidate that will depose one leader after the other, because it hears none of them, and they hear it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn deaf_disturber(cluster: &Cluster) -> Option<ServerId> {
     if !cluster.settings.timers || is_ignoring_removed_servers(cluster) {
         return None;

@@ -154,7 +154,6 @@ impl<'a> Trace<'a> {
     }
 
     /// Returns where the write is. If its client sent it twice, that is the copy that has come furthest.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn location(&self, cluster: &Cluster) -> Location {
         let Some((commitment, index, term)) = self.best_copy(cluster) else {
             return match self.state {
@@ -283,7 +282,6 @@ pub fn list_repeats(cluster: &Cluster, log: &Log, range: RangeInclusive<u64>) ->
     repeats
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find_original(log: &Log, first: Index, index: Index, call: &Call) -> Option<RepeatedEntry> {
     let entry = log.get(index).filter(|_| !call.operation.command.reads_only())?;
     let request = request_in_entry(entry);

@@ -222,7 +222,6 @@ impl ClientRecord {
         took <= self.usual_time && !self.faults.current().is_some_and(is_slowed)
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn record_missed_turn(&mut self, client: ClientId) {
         self.missed.push(self.until);
         let Some(open) = self.open.iter_mut().find(|open| open.client == client) else { return };
@@ -230,7 +229,6 @@ impl ClientRecord {
     }
 
     /// Marks the requests that the checker has just found to be wrongly answered or refused.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn record_violations(&mut self, event: &Event, checked: &CheckedCluster) {
         let ended_now = event.news.iter().find_map(|news| match news {
             EventDetail::Closed { client, sequence, .. } => Some((*client, *sequence)),
@@ -256,7 +254,6 @@ impl ClientRecord {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn update_faults(&mut self, cluster: &Cluster, statement: Option<&Arc<Statement>>) {
         let before = self.faults.current().map_or(&[][..], |faults| faults);
         let leader = self.leaders.current().map(|leader| leader.server);

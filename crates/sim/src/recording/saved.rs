@@ -167,7 +167,6 @@ impl SavedRun {
     }
 
     /// Returns the text of the run's file. A truncated copy is detected by the page's header, or else by the last line.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn to_file(&self) -> String {
         let mut core = self.open.origin.comment();
         if self.list_branches().any(|(_, branch)| branch.needs_format_2()) {
@@ -192,7 +191,6 @@ impl SavedRun {
     ///
     /// # Errors
     /// If the text is truncated, or [`SavedRun::parse`] fails.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn from_file(text: &str) -> Result<SavedRun, LoadError> {
         let is_cut = if has_header(text) { !text.ends_with('\n') } else { Recording::is_cut_short(text) };
         if is_cut {
@@ -334,7 +332,6 @@ pub fn read_end(text: &str) -> Option<u64> {
 /// releases wrote in the page's language.
 ///
 /// Tabs store a hash of this list, so it must stay the same for the texts of earlier releases.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn list_content(text: &str) -> String {
     let is_derived = |line: &str| line.starts_with('#') || has_header(text) && read_end(line).is_some();
     let mut content = branches::list_content(text, |line| !is_derived(line));

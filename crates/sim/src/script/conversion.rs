@@ -109,7 +109,6 @@ impl Conversion {
 /// Converts a whole script that was parsed with the old meanings.
 ///
 /// Expiry is switched off only if the run could tell, so that keys expire in most runs that somebody continues.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn convert_script(sources: &mut Vec<Source>) {
     let mut conversion = Conversion::default();
     let mut needs_expiry_off = None;

@@ -23,7 +23,6 @@ impl Error {
     }
 
     /// Returns the most exact description that has a phrase for each of its parts.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn translatable_phrase(&self, line: &str) -> Phrase {
         if self.problem.is_translatable() { self.problem.phrase() } else { self.describe_cause(line) }
     }

@@ -156,7 +156,6 @@ pub fn read(text: &str) -> Result<Paste, Problem> {
 }
 
 /// Reads a whole text, and goes on after a line that has a problem.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn read_all(text: &str) -> Paste {
     let Paste { lines, answers, mut problems } = find_commands(text);
     let mut lines = ambiguity::split_at_semicolons(lines, &mut problems);
@@ -267,7 +266,6 @@ fn is_complete(line: &str, rest: &[&str]) -> bool {
 }
 
 /// Returns the commands in a row that calls a program, and in the rows that continue it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn read_call(row: &str, rest: &mut &[&str]) -> Result<Vec<String>, Problem> {
     let (has_prompt, line) = transcript::unwrap(row);
     // A path that ends in a backslash would swallow the next row.

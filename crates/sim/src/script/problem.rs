@@ -111,7 +111,6 @@ pub enum Expected {
 
 impl Problem {
     /// Returns the sentence. Parts of it are English in every language unless [`Problem::is_translatable`].
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn phrase(&self) -> Phrase {
         match self {
             Self::Missing { what, usage } => {

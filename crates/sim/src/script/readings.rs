@@ -96,7 +96,6 @@ pub(super) fn parse_checked(line: &str, source: Source) -> Result<Vec<Line>, Err
 }
 
 /// Refuses a line with two readings, or returns its statements. `lines` is what the parser made of it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn check_parsed(line: &str, lines: Vec<Line>, source: Source) -> Result<Vec<Line>, Error> {
     let refuse = |ambiguity: Ambiguity| ambiguity.into_error(line);
     let parts = punctuation::split_commands(without_backticks(line), false).map_err(refuse)?;
@@ -119,7 +118,6 @@ pub(super) fn check_parsed(line: &str, lines: Vec<Line>, source: Source) -> Resu
 }
 
 /// Refuses a statement whose store command has two readings. Any other statement passes.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn check(line: &str, source: Source) -> Result<(), Ambiguity> {
     let words = request_words(line);
     if words.is_empty() {

@@ -114,7 +114,6 @@ pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
 
 /// Returns the line that does what a `restart` of a running server means; `None` for any other line. The word itself
 /// stands for `start`, which such a server refuses.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn spell_restart(cluster: &Cluster, line: &str) -> Option<String> {
     text::words(line).ok()?.iter().find(|word| word.is("restart") || word.is("reboot"))?;
     let mut statements = Vec::new();

@@ -126,7 +126,6 @@ impl Cluster {
 
     /// Tries a statement on a copy of the cluster, and returns the rule that refuses it. Returns `None` if the statement
     /// is accepted, or refused for another reason.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn find_refusing_rule(&self, statement: &Statement) -> Option<Rule> {
         let statement = self.resolve_leader(statement).ok()?;
         let mut copy = self.clone();

@@ -107,7 +107,6 @@ impl Cluster {
 
     /// Moves a refused client's deadline forward. A late refusal from a server that it asked earlier changes nothing,
     /// because the server that it asked last may be about to answer.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn schedule_quick_retry(&mut self, id: ClientId, refused_by: ServerId) {
         let at = self.now + QUICK_RETRY_PAUSE;
         if let Some(Client { open: Some(call), deadline: Some(deadline), .. }) = self.clients.get_mut(&id)

@@ -144,7 +144,6 @@ impl Cluster {
     }
 
     /// Brings the open changes up to date after an event.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn update_changes(&mut self, event: &Event) {
         for position in 0..self.changes.len() {
             let admission = self.changes[position].judge_admission(self, event);

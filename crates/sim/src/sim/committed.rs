@@ -199,7 +199,6 @@ impl Committed {
     }
 
     /// Drops the postings up to an index, except at indexes where several terms were committed or applied.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn summarize(&mut self, last: Index) {
         let has_rival = |index| self.ledger.at(index).iter().any(|it| self.term(index) != Some(it.term));
         let mut ledger = Ledger::clone(&self.ledger);

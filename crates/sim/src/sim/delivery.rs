@@ -164,7 +164,6 @@ impl Cluster {
 ///
 /// As on a real server, a leader's read goes through the log if it asks for a time to live, or if a key is overdue. Its own
 /// entry then advances the log's time. A local `TTL` goes by the server's clock.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn serve_with_expiry(host: &mut Host, request: Request, path: ReadPath, call: &mut HostContext) {
     let now = call.now.0;
     let reads_time = request.command.reads_time();

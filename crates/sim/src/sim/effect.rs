@@ -35,7 +35,6 @@ pub enum NoChange {
 
 impl Effect {
     /// Judges a write by its response. A count of zero alone says nothing: an `HSET` that overwrites a field gets one too.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(command: &Command, response: &Response) -> Effect {
         match (command, response) {
             (_, Response::Error(error)) if error.code == Code::CasFailed => {

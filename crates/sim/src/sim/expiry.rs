@@ -18,12 +18,10 @@ const MAX_KEPT_EXPIRIES: usize = 512;
 
 impl Cluster {
     /// Returns the time and the leader of the next proposal, unless an event changes them first.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn next_expiry(&self) -> Option<(Time, ServerId)> {
         self.machines.iter().filter_map(|(id, machine)| Some((find_proposal_time(machine)?, *id))).min()
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn propose_expiry(&mut self, leader: ServerId) {
         self.begin_event();
         self.with_host(leader, |host, call| host.propose(&SystemCommand::Expire.encode(), call));
@@ -31,7 +29,6 @@ impl Cluster {
     }
 
     /// Remembers the keys that have expired in a store, unless another store has applied that entry before.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn observe_expiry(&mut self, index: Index, keys: &[Bytes]) {
         if index <= self.highest_applied {
             return;

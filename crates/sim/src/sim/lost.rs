@@ -34,12 +34,10 @@ impl Cluster {
     }
 
     /// Returns whether a rule is off that protects an invariant, and not merely progress.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn lacks_safety_rule(&self) -> bool {
         self.rules.broken().any(|rule| !matches!(rule.info().breaks, Some("stuck" | "disrupted")))
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn find_lost_entries(&mut self) {
         let machines = self.machines.values();
         let Some(newest) = machines.max_by_key(|it| (it.log().last_term(), it.log().last_index(), leads(it)))

@@ -135,7 +135,6 @@ impl Network {
     }
 
     /// Cuts each link whose own settings lose every message, and takes that loss away.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn replace_total_loss(&mut self) {
         for link in self.links.values_mut() {
             if let Some(settings) = link.custom_settings.as_mut().filter(|it| it.loses_everything()) {

@@ -124,7 +124,6 @@ impl Cluster {
 
     /// Compares an answer that may be old with the latest answers at the start and at the end of its call. A write that
     /// was applied in between doesn't make it old.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn compare_answer(&self, call: &Call, outcome: &Outcome) -> Freshness {
         let Outcome::Answered(response) = outcome else { return Freshness::Current };
         let at_end = self.read_latest(&call.operation, call.observed.applied_before);
@@ -139,7 +138,6 @@ impl Cluster {
     }
 
     /// Reads from the store that is furthest ahead; `None` unless a server that has applied `index` is up.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn read_latest(&self, operation: &Operation, index: Index) -> Option<Response> {
         let stores = self.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
         let ahead = stores.max_by_key(|store| store.applied()).filter(|store| store.applied() >= index.0)?;

@@ -138,7 +138,6 @@ impl Cluster {
         self.replay.is_some()
     }
 
-    #[inline(never)]
     pub(super) fn replay_event(&mut self, event: &RealEvent) -> Result<(), Refused> {
         if !self.is_replay() && !event.is_expiry() {
             return Err(Refused::BadReplay(

@@ -160,13 +160,11 @@ impl Saved {
     ///
     /// # Errors
     /// If the bytes are damaged, or belong to another server or version.
-    #[inline(never)]
     pub fn decode(&self) -> Result<(Time, ServerState), String> {
         self.unpack()?.restore().ok_or_else(|| self.describe_damage())
     }
 
     /// Checks and decodes the bytes, without the slow work of rebuilding the store.
-    #[inline(never)]
     pub(crate) fn unpack(&self) -> Result<Reduced, String> {
         let damaged = || self.describe_damage();
         let (version, packed) = self.bytes.split_first().ok_or_else(damaged)?;
@@ -190,7 +188,6 @@ impl Saved {
 
 impl Cluster {
     /// Creates the replay of a real cluster, which has exactly the saved servers.
-    #[inline(never)]
     pub(super) fn from_saved(setup: &Setup) -> Result<Cluster, Refused> {
         if !setup.given.is_empty() {
             return Err(Refused::BadSetup(SetupProblem::GivenAndSaved));

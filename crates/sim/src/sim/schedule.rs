@@ -59,7 +59,6 @@ impl Schedule {
     }
 
     /// Returns when the schedule acts next, which may be in the past; `None` if it has nothing to do, or waits for the cluster.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn next_at(&self, cluster: &Cluster) -> Option<Time> {
         if self.due.is_some() {
             return Some(cluster.now);
@@ -220,7 +219,6 @@ impl Cluster {
     }
 
     /// Brings the schedule up to date after a statement of the user.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn reconcile_schedule(&mut self, statement: &Statement) {
         let Some(mut schedule) = self.schedule.take().map(Arc::unwrap_or_clone) else { return };
         schedule.yield_to(statement);
@@ -229,7 +227,6 @@ impl Cluster {
     }
 
     /// Runs the schedule's next statement. If it has none, or that is refused, the event changes nothing.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn run_schedule(&mut self) {
         let Some(mut schedule) = self.schedule.take().map(Arc::unwrap_or_clone) else { return };
         if schedule.due.is_none() {

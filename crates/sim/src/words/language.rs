@@ -187,7 +187,6 @@ impl Language {
     /// Translates a scenario's title, description or note, or a lesson's note. Any other text is returned as it is.
     ///
     /// Runs and links store a note as English text, so that is what a phrase is found by.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn translate_scenario<'a>(&'a self, english: &'a str) -> &'a str {
         let name = LATER_ENGLISH.find_name(SCENARIO_PREFIX, english).unwrap_or_else(|| caption_name(english));
         match self.parts(&name) {
@@ -271,7 +270,6 @@ pub fn scenario_text(english: &str) -> &str {
 }
 
 /// Returns the name of the phrase for a caption of a situation or a lesson.
-#[inline(never)] // Keeps these phrases out of what a first visit loads.
 fn caption_name(english: &str) -> String {
     LATER_ENGLISH.find_name(SITUATION_PREFIX, english).unwrap_or_else(|| note_name(english))
 }
@@ -281,12 +279,10 @@ pub fn note_name(english: &str) -> String {
     format!("note.{}", english.replace('=', "").trim())
 }
 
-#[inline(never)] // Keeps these phrases out of what the ring waits for.
 fn stage_parts(name: &str) -> Option<&'static Vec<Part>> {
     STAGE_ENGLISH.phrases.get(name).or_else(|| later_parts(name))
 }
 
-#[inline(never)] // Keeps these phrases out of what a first visit loads.
 fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
     LATER_ENGLISH
         .phrases

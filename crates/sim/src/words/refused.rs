@@ -12,7 +12,6 @@ use crate::sim::statement::Refused;
 
 impl Refused {
     /// Returns the reason as a clause.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn phrase(&self) -> Phrase {
         match *self {
             Self::NoSuchServer(id) => phrase!("message.there_no", s = id),

@@ -25,7 +25,6 @@ pub fn describe_risk(rules: Rules) -> Option<Phrase> {
 }
 
 impl Harm {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn without(rule: Rule) -> Harm {
         match rule {
             Rule::AdoptHigherTerm
@@ -88,7 +87,6 @@ impl Harm {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn describe(self) -> Phrase {
         match self {
             Harm::TwoLeaders => phrase!("risk.two_leaders"),

@@ -90,12 +90,10 @@ pub fn name_rules_off(rules: Rules) -> Option<String> {
     rules.are_modified().then(|| list_rules_off(rules))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_rules_off(rules: Rules) -> String {
     phrase!("modified", rules = Slot::rule_names(&rules.broken().collect::<Vec<_>>())).to_string()
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_broken_rules(rules: Rules) -> String {
     let names = rules.broken().map(|rule| TableText::RuleName(rule).text().to_owned());
     let join = |before, next| phrase!("list.comma", before = before, next = next).to_string();

@@ -16,7 +16,6 @@ impl Invariant {
         self.name_and_description().1.text()
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn name_and_description(self) -> (Phrase, Phrase) {
         match self {
             Self::ElectionSafety => (phrase!("message.election_safety"), phrase!("message.each_term")),
@@ -42,7 +41,6 @@ impl Invariant {
 
 impl Finding {
     /// Returns a sentence without its full stop.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn phrase(&self) -> Phrase {
         match *self {
             Self::TwoLeaders { first, second, term } => {

@@ -63,7 +63,6 @@ impl Sessions {
     }
 
     /// Changes the sessions whose end is between two times, inclusive.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn update_ending(&mut self, from: u64, to: u64, change: &mut dyn FnMut(&mut Session)) {
         let ending = self.by_end.iter_from((from, 0)).take_while(|((end, _), ())| *end <= to);
         let clients: Vec<u32> = ending.map(|((_, client), ())| *client).collect();

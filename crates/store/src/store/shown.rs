@@ -63,7 +63,6 @@ pub fn abridge(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn leave_out_folders(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
     // Only a key is followed by an equals sign, and a cut inside an isolate would leave it unbalanced.
     let key = printed.split_once(" = ")?.0;
@@ -74,7 +73,6 @@ fn leave_out_folders(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<Strin
     })
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn leave_out_words(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
     let mut longest = None;
     let mut is_open = false;
@@ -134,7 +132,6 @@ pub fn command(whole: &Command) -> String {
     if is_as_stored(&typed) { typed } else { print_without_escapes(whole) }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn print_without_escapes(whole: &Command) -> String {
     let mut words = Vec::new();
     if let Command::Multi { commands, .. } = whole {

@@ -54,7 +54,6 @@ thread_local! {
 
 /// Like [`place_all`], but only once for each layout. The links, the resting messages and every lost message all need the
 /// barriers, and placing them compares each cut link with every other link.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn place_once(plan: &Plan, links: &[LinkState]) -> Rc<[Barrier]> {
     CACHE.with_borrow_mut(|cache| {
         if let Some(known) = cache.iter().find(|it| it.links == links && it.plan == *plan) {
@@ -68,7 +67,6 @@ pub(crate) fn place_once(plan: &Plan, links: &[LinkState]) -> Rc<[Barrier]> {
 }
 
 /// Places the barriers of all cut links, each as near to its link's middle as it can be.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn place_all(plan: &Plan, links: &[LinkState]) -> Vec<Barrier> {
     let segments: Vec<_> =
         links.iter().flat_map(|link| list_segments(plan, link.0).map(|it| (*link, it))).collect();

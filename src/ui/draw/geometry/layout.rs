@@ -97,7 +97,6 @@ impl Layout {
 
     /// Places the clients again if a line runs behind a server. The verdicts give way if they can, and the cards become
     /// chips if they must. The servers stay where they are.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn clear_lines(&mut self, input: &LayoutInput, addressees: &[Option<ServerId>]) {
         if input.clients.len() > MAX_CARDS || !self.hides_a_line(addressees) {
             return;
@@ -128,7 +127,6 @@ impl Layout {
         self.plan.clients.values().zip(addressees).any(|(start, asked)| self.is_out_of_sight(*asked, *start))
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn of_split(input: &LayoutInput, scale: Scale) -> Layout {
         let LayoutInput { clients, client_groups, .. } = input;
         let has_sides = clients.len() == client_groups.len();
@@ -258,7 +256,6 @@ impl Layout {
     }
 
     /// Returns what labels must avoid.
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     pub(crate) fn obstacles(&self) -> Obstacles<'_> {
         let plan = &self.plan;
         Obstacles {
@@ -274,7 +271,6 @@ impl Layout {
 
     /// Returns a few links of each server in a large ring. They are enough to keep labels out of the ring, where the
     /// messages fly.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn sample_links(&self) -> Vec<(Point, Point)> {
         let discs: Vec<Point> = self.plan.servers.values().map(|place| place.at).collect();
         let mut links = Vec::new();
@@ -295,7 +291,6 @@ impl Layout {
 
     /// Returns SVG path data for a client's line. The path has gaps where it would cross a group's verdict
     /// or one of the `labels`.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn path_around_texts(&self, line: &Lane, labels: &[Rect]) -> String {
         let texts: Vec<Rect> = labels.iter().chain(&self.verdict_boxes).copied().collect();
         let share = |step: u8| f64::from(step) / 48.0;
@@ -326,7 +321,6 @@ pub(crate) fn card_size(scale: Scale) -> Size {
 
 /// Puts a card for each client in a corner, and lets its messages start at the card's inner edge. Returns no cards,
 /// and leaves the plan alone, unless all fit.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let Plan { size: field, scale, .. } = *plan;
     let size = card_size(scale);

@@ -88,7 +88,6 @@ impl Obstacles<'_> {
     /// Returns a place for each request, in the same order; `None` for a label that finds no room.
     ///
     /// The caller must sort `requests` by importance, the most important first, because earlier labels grow first.
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     pub fn place(&self, requests: &[Request]) -> Vec<Option<Place>> {
         let mut places = vec![None; requests.len()];
         let with = |need: Need| (0..requests.len()).filter(move |nth| requests[*nth].need == need);

@@ -34,7 +34,6 @@ pub(crate) struct Room<'a> {
 
 impl<'a> Room<'a> {
     /// Returns the room that is left by the layout's servers, walls, signs and clients, and by the `taken` boxes.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn new(layout: &'a Layout, taken: &[Rect]) -> Room<'a> {
         let mut boxes = layout.text_boxes();
         boxes.extend(taken);
@@ -43,7 +42,6 @@ impl<'a> Room<'a> {
 
     /// Takes a place for each message, and returns the places in the same order. A message that is in nobody's way stays
     /// where it is. Of two messages in one place, the earlier one in the list stays.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn seat(&mut self, travellers: &[Traveller]) -> Vec<Rect> {
         let stays: Vec<bool> = travellers.iter().map(|it| self.take_if_free(it.rect)).collect();
         let mut places = Vec::new();

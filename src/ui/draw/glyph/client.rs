@@ -177,7 +177,6 @@ fn draw_shortened_text(
 }
 
 /// Draws a client in one short line: its name, and its `answer` if that has room.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn chip(mark: &ClientMark, answer: &str, rect: Rect, class: Classes) -> Html {
     let k = rect.size.height / TAG_SIZE.height;
     let (width, height) = (rect.size.width / k, TAG_SIZE.height);

@@ -45,7 +45,6 @@ impl Gauge {
         Size { width: 4.0 * font, height: 0.75 * font }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn draw(&self, left: Point, font: f64) -> Html {
         let width = Gauge::size(font).width;
         let bar = |class: &'static str, width: f64| html! { <rect {class} y={px(-0.22 * font)} width={px(width)} height={px(0.44 * font)} rx="1.5" /> };
@@ -65,7 +64,6 @@ fn parked_scale(font: f64) -> f64 {
     (font / message::FONT).max(1.0)
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn size_of_parked(form: &Form, words: &str, font: f64) -> Size {
     let text = if words.is_empty() { 0.0 } else { text_width(words, font) + 2.0 * PARKING_GAP };
     let k = parked_scale(font);
@@ -75,7 +73,6 @@ fn size_of_parked(form: &Form, words: &str, font: f64) -> Size {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_parked(form: &Form, words: &str, left: Point, font: f64) -> Html {
     let Size { width, height } = size_of_parked(form, words, font);
     let k = parked_scale(font);

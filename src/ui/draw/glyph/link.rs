@@ -88,7 +88,6 @@ pub(crate) fn link_with_barrier(
 
 /// Draws the bar that cuts a link, and for a one-way cut the arrow that runs into it. Where no bar has room, a
 /// small cross takes its place.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_barrier(mark: &LinkMark, barrier: &Barrier) -> Html {
     let Barrier { approach, wall: piece, scale: k, .. } = *barrier;
     let stop = match piece {

@@ -141,7 +141,6 @@ impl Form {
     }
 
     /// Returns the form of a refused AppendEntries. `prev` is zero if the leader's term was refused.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn of_refusal(prev: Index) -> Form {
         let words =
             if prev == Index(0) { phrase!("pill.old_term") } else { phrase!("pill.mismatch", index = prev) };
@@ -266,7 +265,6 @@ fn fit_whole(label: &str) -> Option<String> {
     Some(compact(label)).filter(|label| count_letters(label) <= MAX_LETTERS && !label.ends_with('…'))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn answer_label(answer: &Answer) -> String {
     match answer {
         Answer::Done(response) => shown::response(response),
@@ -291,7 +289,6 @@ fn entry_boxes(size: Size, term: Option<Term>, is_stack: bool) -> Html {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn hexagon(Size { width, height }: Size) -> Html {
     let (tip, side, half) = (px(width / 2.0), px(width / 2.0 - 0.35 * height), px(height / 2.0));
     html! { <path class="filled" d={format!("M-{tip} 0L-{side}-{half}H{side}L{tip} 0L{side} {half}H-{side}Z")} /> }

@@ -162,14 +162,12 @@ pub fn body(role: RoleMark, scale: Scale, selected: bool) -> Html {
 }
 
 /// Covers the disc from the top down to the level that it is filled to.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_unfilled(percent: u64, radius: f64) -> Html {
     let level = radius * (1.0 - percent.clamp(1, 99) as f64 / 50.0);
     let (x, r, is_large) = (px((radius * radius - level * level).sqrt()), px(radius), u8::from(level > 0.0));
     html! { <path class="paper" d={format!("M-{x} {y}A{r} {r} 0 {is_large} 1 {x} {y}Z", y = px(level))} /> }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn halo(scale: Scale) -> Html {
     html! { <circle r={px(scale.radius * TIMER_RADIUS + 7.0 * scale.k)} stroke-width={px(7.0 * scale.k)} /> }
 }
@@ -216,7 +214,6 @@ fn badges(mark: &ServerMark, scale: Scale) -> Html {
 }
 
 /// Draws a pause sign at the upper left.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn pause_badge(edge: f64, k: f64) -> Html {
     let at = Point { x: -0.72 * edge, y: -0.72 * edge };
     html! {
@@ -228,7 +225,6 @@ fn pause_badge(edge: f64, k: f64) -> Html {
 }
 
 /// Draws a disk at the upper right, with a sheet for each waiting message.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn disk_badge(held_back: usize, edge: f64, k: f64) -> Html {
     let at = Point { x: 0.9 * edge, y: -0.6 * edge };
     let sheets = (0..held_back.min(3)).rev().map(|i| {
@@ -246,7 +242,6 @@ fn disk_badge(held_back: usize, edge: f64, k: f64) -> Html {
 }
 
 /// Draws a clock and its speed at the top.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
     let text = format!("{percent}%");
     let half = 14.0 + 3.6 * text.len() as f64;
@@ -263,13 +258,11 @@ fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
 }
 
 /// Returns a term for a crowded ring, which has room for one letter before the number. A longer word is left out.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn short_term(term: Term) -> String {
     name_term(term)
 }
 
 /// Draws the letter of a server's group while a partition is edited.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn group_letter(place: ServerPosition, scale: Scale, letter: char) -> Html {
     let edge = scale.radius * TIMER_RADIUS;
     let at = Point { x: place.at.x + 0.72 * edge, y: place.at.y - 0.72 * edge };

@@ -21,7 +21,6 @@ struct Props {
     send: Callback<Msg>,
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn view(faults: Vec<Choice>, loss: Share, send: &Callback<Msg>) -> Html {
     html! { <Conditions {faults} {loss} send={send.clone()} /> }
 }

@@ -16,7 +16,6 @@ const MAX_LOG_LETTERS: usize = 80;
 const MAX_DATA_LINES: usize = 8;
 
 /// Lists the newest entries and values, out of sight. Equal logs are described once.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(frame: &Frame, is_quiz: bool) -> Html {
     let room =
         Room { letters: MAX_LOG_LETTERS, is_quiz, has_paper_words: has_paper_words(), ..Room::default() };

@@ -25,7 +25,6 @@ use crate::words::language::phrase;
 const MAX_LINES: usize = 200;
 
 /// Draws the buttons under the History.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(level: Level, send: &Callback<Msg>) -> Html {
     let zoom = |factor: f64, name: &'static str, sign: char, limit: Level| {
         let onclick = send_on_click(Action::History(HistoryAction::Zoom { factor, x: None }), send);

@@ -15,7 +15,6 @@ use crate::ui::view::practice_styles::use_stylesheet;
 use crate::words::language::phrase;
 
 /// Draws the checks with the mistaken one marked. A mistake that is in no check gets a line of its own.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn view(close_up: &CloseUp, rule: Rule, send: &Callback<Msg>) -> Html {
     let marked = find_mistaken_row(&close_up.rows, rule);
     // These mistakes come after the checks, which were all right and would only distract.

@@ -84,7 +84,6 @@ pub(super) struct Decision<'a> {
 }
 
 impl Decision<'_> {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn view(&self) -> Html {
         let close_up = self.close_up;
         let now = self.uncovered.map_or_else(|| Memory::of(&close_up.after), |n| close_up.memory_after(n));

@@ -43,7 +43,6 @@ pub fn view(ask: &Ask, at: &StepState, send: &Callback<Msg>) -> Html {
 }
 
 /// Turns the page if the question isn't in sight yet. Returns whether it did.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn turn_to_question() -> bool {
     let bottom =
         |selector| Some(document().query_selector(selector).ok()??.get_bounding_client_rect().bottom());

@@ -12,7 +12,6 @@ use crate::ui::view::action_button::ActionButton;
 use crate::words::language::phrase;
 
 /// Draws the line, which unfolds the logs when it is pressed.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(cluster: &Cluster, send: &Callback<Msg>) -> Html {
     let summary = match summarize_logs(cluster) {
         LogSummary::Empty => phrase!("log.folded.empty"),

@@ -30,7 +30,6 @@ impl Piece {
 }
 
 /// Draws the line, and returns it with the classes that make room for it; `None` if there is nothing to say.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage) -> Option<(Html, String)> {
     let pieces = list_pieces(page, true);
     if pieces.is_empty() {

@@ -17,7 +17,6 @@ use crate::ui::view::puzzles;
 use crate::ui::view::write_the_rule;
 use crate::words::language::phrase;
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(course: &Course, send: &Callback<Msg>) -> Html {
     let practice = course.practice();
     let right = practice.puzzles.values().filter(|is_right| **is_right).count();

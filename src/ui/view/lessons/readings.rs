@@ -15,7 +15,6 @@ const MAX_NEXT_INDEXES: usize = 4;
 const MAX_DATA_CHARS: usize = 12;
 
 /// Returns the lines of each server's label. What sets a server apart is bold.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn list(page: &RunPage) -> Vec<(ServerId, Vec<Line>)> {
     let step = page.lesson().filter(|lesson| lesson.is_staged()).and_then(|lesson| lesson.step());
     let Some(reading) = step.and_then(|step| step.view.as_ref()?.labels) else { return Vec::new() };

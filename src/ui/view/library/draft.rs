@@ -13,7 +13,6 @@ use crate::ui::view::button::button;
 use crate::ui::view::commands::sentence;
 use crate::words::language::phrase;
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn view(ScriptDraft { name, text }: &ScriptDraft, send: &Callback<Msg>) -> Html {
     let oninput = send.reform(move |event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();

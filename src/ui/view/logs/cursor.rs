@@ -42,7 +42,6 @@ impl Cursor {
     }
 
     /// Selects the entry or the server that was pressed, or looks up the place in a past.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn press(&self, event: &MouseEvent, table: &LogTable) -> Option<()> {
         let target: Element = event.target_dyn_into()?;
         let find = |name: &str| target.closest(&format!("[{name}]")).ok().flatten();
@@ -67,7 +66,6 @@ impl Cursor {
     }
 
     /// Moves the cursor, selects its entry, or returns to the newest entries.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn press_key(&self, event: &KeyboardEvent, table: &LogTable) {
         if event.ctrl_key() || event.alt_key() || event.meta_key() {
             return;
@@ -86,7 +84,6 @@ impl Cursor {
     }
 
     /// Draws the button that leads back to the newest entries; `None` if all entries have boxes.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn draw_way_back(&self, table: &LogTable) -> Option<Html> {
         let cursor = self.clone();
         table.columns.iter().any(Column::is_past).then(|| {
@@ -96,7 +93,6 @@ impl Cursor {
 }
 
 /// Tells a screen reader whose entry the cursor is on, and the entry's state; `None` if the server has no row.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn announce(table: &LogTable, (server, index): Place) -> Option<String> {
     let row = table.rows().find(|row| row.servers.contains(&server))?;
     let at = table.columns.iter().position(|column| column.contains(index))?;

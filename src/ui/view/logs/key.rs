@@ -90,7 +90,6 @@ fn Key(props: &KeyProps) -> Html {
 }
 
 /// Explains every mark that the logs can have, so that one which has just gone can be looked up too.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_all(&KeyProps { has_paper_words }: &KeyProps) -> Html {
     let mut items = vec![
         explain_terms(),

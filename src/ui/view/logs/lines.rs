@@ -38,7 +38,6 @@ pub(super) fn count_rows_under(
 }
 
 /// Draws the lines that fit a number of rows of this width in characters.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn draw(table: &LogTable, rows: usize, letters: usize, chosen: Option<Place>) -> Html {
     let Listing { lines, omission, has_omission_row } = table.list_entries(rows, letters, chosen);
     let draw_line = |(nth, line): (usize, &EntryLine)| {

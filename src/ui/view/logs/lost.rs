@@ -8,7 +8,6 @@ use crate::ui::view::logs::row::{describe_label, draw_face};
 use crate::words::language::phrase;
 
 /// Draws the row.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn draw(table: &LogTable) -> Html {
     let cell = |lost: &Option<LostCell>| match lost {
         Some(lost) => entry(lost),

@@ -129,7 +129,6 @@ fn cells(view: &TableView, line: &LogLine, notes: Option<&RowNotes>, marks: Poin
 }
 
 /// Draws the cells of nextIndex and matchIndex, or only the first.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_numbers(Pointers { next, matched, .. }: Pointers, count: usize) -> Html {
     let number = |index: &Option<Index>| html! { <td class="number"><span>{ for index.map(|it| it.to_string()) }</span></td> };
     [next, matched][..count].iter().map(number).collect()
@@ -142,7 +141,6 @@ fn pointers(Pointers { next, matched, .. }: Pointers, index: Index) -> Html {
 }
 
 /// Draws the cell under a past or a snapshot. It takes the presses, and has the words and attributes of the spans.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn under_spans(line: &LogLine, at: usize, column: &Column, marks: Pointers) -> Html {
     let server = line.servers[0];
     let snapshot = line.spans.first().filter(|span| span.fill == Fill::Snapshot);

@@ -149,7 +149,6 @@ impl<'a> TableView<'a> {
     }
 
     /// Draws the headings of nextIndex and matchIndex. The first has the arrow that marks nextIndex in a row.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn draw_number_headings(&self, count: usize) -> Html {
         let heading = |(letters, (word, name)): (&usize, &(&'static str, &'static str))| {
             html! {

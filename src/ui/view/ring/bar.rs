@@ -25,7 +25,6 @@ pub enum BarAction {
 }
 
 /// Renders the bar.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, action: &Callback<BarAction>) -> Html {
     let selection = props.selection;
     if let Some(groups) = groups {

@@ -33,7 +33,6 @@ pub(crate) struct CardText {
 impl CardText {
     /// Returns the text of each client of a scene. Under a load there is none, because it would change too fast. The
     /// upcoming requests of a lesson have no calls yet, and keep the scene's words.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn list(cluster: &Cluster, scene: &Scene, is_plain: bool, shows_logs: bool) -> Vec<CardText> {
         let mut texts = Vec::new();
         for mark in scene.clients.iter().filter(|_| cluster.loads.is_empty()) {
@@ -81,7 +80,6 @@ impl CardText {
 }
 
 /// Resizes each card of a layout for its text, as far as there is room.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn resize(layout: &mut Layout, texts: &[CardText]) {
     for (nth, text) in texts.iter().enumerate().take(layout.cards.len()) {
         let sizes = Vec::from_iter(text.list_versions(layout.plan.scale).into_iter().map(|(_, size)| size));
@@ -90,7 +88,6 @@ pub(super) fn resize(layout: &mut Layout, texts: &[CardText]) {
 }
 
 /// Returns the scene with the whole text of each client whose card has room for it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn fill(scene: &Scene, layout: &Layout, texts: &[CardText]) -> Rc<Scene> {
     let mut clients = scene.clients.to_vec();
     for ((mark, text), card) in clients.iter_mut().zip(texts).zip(&layout.cards) {

@@ -69,7 +69,6 @@ impl Demand {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn apply_to_clients(&self, scene: &mut Scene, cluster: &Cluster) {
         let pointing = &self.emphasis.pointing;
         for mark in Rc::make_mut(&mut scene.clients) {

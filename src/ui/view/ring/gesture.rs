@@ -167,7 +167,6 @@ impl Drag {
     }
 
     /// Describes that result, or returns `None` for a plain press.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn hint(&self, stage: &Stage) -> Option<String> {
         let Gesture::Say(statements) = self.gesture(stage) else { return None };
         if !self.is_moving() {

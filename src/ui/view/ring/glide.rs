@@ -42,7 +42,6 @@ pub(super) fn use_glide(field: &NodeRef, plan: &Rc<Plan>, is_enabled: bool, is_s
 }
 
 /// Moves each server and its labels from the `old` plan to the `new` one. `shift` is the old box's corner in the new box.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn glide(field: &NodeRef, old: &Plan, new: &Plan, shift: Point) {
     let query = web_sys::window().and_then(|window| window.match_media(REDUCED_MOTION_QUERY).ok()?);
     if query.is_some_and(|query| query.matches()) {

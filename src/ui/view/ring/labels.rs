@@ -393,7 +393,6 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
 
 /// Removes the versions of the candidates' counts that are longer than the shortest one in use; `None` if all counts use
 /// the same version already.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn equalise_counts(wishes: &[Wish], places: &[Option<Place>]) -> Option<Vec<Wish>> {
     let counts = wishes.iter().zip(places).filter(|(wish, _)| wish.is_open_election);
     let versions = counts.filter_map(|(_, place)| place.map(|it| it.version));

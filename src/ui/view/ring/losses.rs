@@ -66,14 +66,12 @@ pub fn Losses(props: &LossesProps) -> Html {
     html! { <g class="losses" aria-hidden="true">{ drawn }</g> }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn draw_all(props: &LossesProps, cache: &mut Vec<Spot>) -> Html {
     arrange(props, cache).iter().map(|(mark, spot)| draw(props, mark, spot)).collect()
 }
 
 /// Returns the lost messages that are shown, with their spots. In the `cache`, each message keeps its first spot until
 /// the ring is resized, so that healing the network later doesn't replay its animation.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn arrange<'a>(props: &'a LossesProps, cache: &mut Vec<Spot>) -> Vec<(&'a LostMark, Spot)> {
     let known = std::mem::take(cache);
     let mut shown = Vec::new();
@@ -150,7 +148,6 @@ fn word_box(plan: &Plan, form: &Form, place: Rect) -> Option<Rect> {
     has_word.then(|| lost_word_box(place.center, plan.message_scale()))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw(props: &LossesProps, mark: &LostMark, spot: &Spot) -> Html {
     let Traveller { lane, rect } = spot.traveller;
     let k = props.plan.message_scale();

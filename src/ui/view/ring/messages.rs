@@ -71,7 +71,6 @@ pub struct FlightsProps {
 impl FlightsProps {
     /// Returns a box for each message that is drawn in full, where it hides nothing in the `room`. Empty if there are too
     /// many messages.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn find_resting_places(&self, mut room: Room) -> Vec<Rect> {
         if self.flights.len() > MAX_RESTING {
             return Vec::new();
@@ -145,7 +144,6 @@ fn is_dot(props: &FlightsProps, mark: &FlightMark) -> bool {
 struct WordRoom(Vec<(Party, f64)>);
 
 impl WordRoom {
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn of(plan: &Plan) -> WordRoom {
         WordRoom(plan.servers.keys().map(|id| ((*id).into(), plan.max_message_width((*id).into()))).collect())
     }
@@ -187,7 +185,6 @@ struct Route {
 }
 
 impl Traffic {
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn of(props: &FlightsProps, room: &WordRoom) -> Traffic {
         let (plan, k) = (&props.plan, props.plan.message_scale());
         let one = |mark: &FlightMark| {
@@ -260,7 +257,6 @@ impl Traffic {
     }
 
     /// Returns a message's progress and position. A message delivered by hand finishes its path while time is stopped.
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn place(&self, nth: usize, at: &DisplayTime) -> (f64, Point) {
         let (route, gone) = (&self.routes[nth], self.flights[nth].progress(at.now));
         let by_hand = at.travelling.filter(|(id, _)| *id == route.mark.packet.id);
@@ -274,7 +270,6 @@ impl Traffic {
     }
 
     /// Returns the animations of a message's flight and of its tail.
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn animations(&self, nth: usize) -> (Animation, Option<Animation>) {
         let (route, Flight { sent_at, arrives_at, .. }) = (&self.routes[nth], self.flights[nth]);
         let share = |step: u32| f64::from(step) / f64::from(CURVE_SEGMENTS);
@@ -310,7 +305,6 @@ fn moved(point: Point, by: Point) -> Point {
 
 impl Route {
     /// Returns the transform that stretches the tail from its root to the message at `tip`.
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn tail_transform(&self, share: f64, tip: Point) -> String {
         let root = self.root.unwrap_or_else(|| self.lane.at((share - TAIL_FRACTION).max(0.0)));
         let (x, y, along) = (tip.x - root.x, tip.y - root.y, self.lane.along);
@@ -329,7 +323,6 @@ impl Route {
 }
 
 /// Draws a message in its own movable box.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &Route) -> Html {
     let packet = &mark.packet;
     let name = AttrValue::from(words::message_label(packet));
@@ -364,7 +357,6 @@ fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &R
 }
 
 /// Draws a message's tail, pointing right from its root; the caller turns and stretches it.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn tail(Route { mark, root, .. }: &Route, plan: &Plan) -> Html {
     let width = plan.scale.k * if root.is_some() { 2.2 } else { 3.6 };
     html! {
@@ -375,7 +367,6 @@ fn tail(Route { mark, root, .. }: &Route, plan: &Plan) -> Html {
 }
 
 /// Draws a message's path as an arrow, for reduced motion.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn arrow(Route { mark, lane, .. }: &Route, plan: &Plan) -> Html {
     let head = format!(
         "translate({} {}) rotate({}) scale({})",

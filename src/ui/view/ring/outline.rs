@@ -8,7 +8,6 @@ use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
 use crate::ui::draw::glyph::px;
 
 /// Draws an outline around each group. The servers must stand on one ring, so that no outline encloses another server.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn view(groups: &[VoterGroup], plan: &Plan) -> Html {
     let outline = |(nth, group): (usize, &VoterGroup)| {
         let corners: Vec<Point> = group.servers.iter().filter_map(|id| plan.at((*id).into())).collect();

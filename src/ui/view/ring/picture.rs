@@ -208,7 +208,6 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
 }
 
 /// Gives the messages their resting places, and returns those places together with the `labels` and the cuts of `links`.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn seat_messages(
     flights: &mut FlightsProps,
     scenery: &Scenery,
@@ -226,14 +225,12 @@ fn seat_messages(
 }
 
 /// Draws the drop zones.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn drop_zones(scene: &Scene, zones: &Zones, carried: DraggedMessage) -> Html {
     let held = scene.flights.iter().any(|mark| mark.packet.id == carried.id && mark.held);
     zones::view(zones, carried.to, held)
 }
 
 /// Draws the outline that follows the pointer while a server is dragged.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn ghost(id: ServerId, at: Point, plan: &Plan) -> Html {
     let font = plan.scale.font;
     html! {
@@ -249,7 +246,6 @@ const CHAR_WIDTH_EM: f64 = 0.56;
 const LINE_HEIGHT_EM: f64 = 1.3;
 
 /// Draws a hint near the pointer or at an edge, wherever it covers the fewest servers and drop zones.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
     let font = plan.scale.font;
     let room = ((plan.size.width - 16.0) / (font * CHAR_WIDTH_EM)).max(8.0) as usize;

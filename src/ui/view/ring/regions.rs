@@ -23,7 +23,6 @@ const MAX_LABELLED_REGIONS: usize = 5;
 
 /// Orders the servers for the ring, so that those of a region are neighbours. The first server stays first, and so does
 /// the whole order if the regions are already in one piece.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn order_servers(servers: &[ServerId], regions: &Regions) -> Vec<ServerId> {
     let region_of = |id: &ServerId| regions.groups.iter().position(|group| group.contains(id));
     let first = servers.first().and_then(region_of);
@@ -117,7 +116,6 @@ fn list_parts(group: &[ServerId], layout: &Layout) -> Vec<Vec<Point>> {
 }
 
 /// Draws the regions, and adds the boxes of their delays to `taken`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn draw(regions: &Regions, layout: &Layout, taken: &mut Vec<Rect>) -> Html {
     let margin = layout.plan.scale.floor_radius() - 2.0;
     let outline = |group: &Vec<ServerId>| {
@@ -140,7 +138,6 @@ fn list_names(group: &[ServerId], separator: &str) -> String {
 }
 
 /// Describes the regions for a screen reader.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn describe(Regions { groups, delays }: &Regions) -> String {
     let members = groups.iter().map(|group| phrase!("region.members", servers = list_names(group, ", ")));
     let delays = delays.iter().map(|it| {

@@ -8,7 +8,6 @@ use crate::ui::view::ring::Props;
 use crate::words::language::phrase;
 
 /// Draws the row. Its buttons have the same attributes as those of the servers in the ring.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn view(servers: &[ServerMark], props: &Props) -> Html {
     let name = |mark: &ServerMark| {
         let (id, selection) = (mark.id, Selection::Server(mark.id));

@@ -106,7 +106,6 @@ impl Scene {
     }
 
     /// Shows a client with the request that it is about to send.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn add_upcoming(
         &mut self,
         UpcomingRequest { client, command, server, is_task }: &UpcomingRequest,

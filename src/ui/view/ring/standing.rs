@@ -60,7 +60,6 @@ pub(super) fn use_standing_marks(
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn redraw(
     facts: &Facts,
     scenery: &Scenery,
@@ -154,7 +153,6 @@ fn ballot_scale(plan: &Plan) -> f64 {
 
 /// Returns the lane of one of the `answers`, or `None` if that answer isn't drawn. If two candidates answer each other,
 /// both answers are on the same link, so each is shifted to its own right.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn lane_of(answer: &Ballot, answers: &[Ballot], plan: &Plan) -> Option<Lane> {
     let Ballot { voter, candidate, is_link_reused, .. } = *answer;
     let is_mutual = answers.iter().any(|other| (other.voter, other.candidate) == (candidate, voter));
@@ -164,7 +162,6 @@ fn lane_of(answer: &Ballot, answers: &[Ballot], plan: &Plan) -> Option<Lane> {
 }
 
 /// Draws a server's answer to a candidate.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn draw_ballot(answer: &Ballot, lane: Lane, plan: &Plan) -> Html {
     let Ballot { voter, candidate, is_pre, denial, delivery, .. } = *answer;
     let vote = if denial.is_none() { "yes" } else { "no" };

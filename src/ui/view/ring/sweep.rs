@@ -8,7 +8,6 @@ use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::view::ring::touch::Touch;
 
 /// Makes the stroke in progress pick the servers that it touches, instead of cutting links or moving a server.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn pick_with_stroke(touch: &mut Touch, plan: &Plan, pick: &Callback<ServerId>) {
     let servers = touch.grip.as_ref().map(|drag| touched_servers(drag.stroke(), plan)).unwrap_or_default();
     let pick_before = |next: &Callback<PointerEvent>| {

@@ -135,7 +135,6 @@ pub(super) fn spell_out_call(call: &Call, has_arguments: bool) -> String {
 /// Returns a client's latest answer in at most three characters: `…` while it waits, `?` if it never learnt the outcome,
 /// `×` for a refusal, and the first two of a longer answer. Empty before its first request. While a lesson's question is open, an
 /// earlier answer is left out, because it would seem to answer the question.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId, wording: Wording) -> String {
     match cluster.clients.get(&id).and_then(|client| client.latest()).map(Reply::of) {
         None => String::new(),

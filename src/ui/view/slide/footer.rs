@@ -11,7 +11,6 @@ use crate::ui::view::lessons::{self, links};
 use crate::words::language::phrase;
 
 /// Draws the footer's asides: the remark that ends a conclusion, what the step assumes, and the key to the logs.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn asides(page: &RunPage, subject: SlideSubject, send: &Callback<Msg>) -> Html {
     let remark = page.lesson().and_then(|open| slide::split_conclusion(open)?.1);
     // A remark needs the whole footer.

@@ -397,7 +397,6 @@ fn value_button(
 }
 
 /// Draws the button that skips to a key's deadline, or stops that skip.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn skip_button(key: &[u8], deadline: Time, expiry: &Expiry, send: &Callback<Msg>) -> Html {
     let (text, name, msg) = if expiry.skip == Some(SkipTarget::Deadline(deadline)) {
         (phrase!("data.skip.stop"), None, Action::Time(TimeAction::StopSkip))

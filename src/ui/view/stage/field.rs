@@ -148,7 +148,6 @@ fn needs_transcript(run: &Run) -> bool {
 }
 
 /// Draws the button with which a phone shows or hides the transcript.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn transcript_switch(is_open: bool, send: &Callback<Msg>) -> Html {
     let msg = if is_open {
         Action::Tool(ToolAction::Open(Tool::Commands))
@@ -222,7 +221,6 @@ fn Field(
 
 /// Draws the button that skips to the answers, or stops that skip. A press leaves the focus where it is, because the button
 /// then goes.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn skip_button(skipping: Option<usize>, send: &Callback<Msg>) -> Html {
     let (label, hint, msg) = match skipping {
         Some(remaining) => {
@@ -270,7 +268,6 @@ fn draw_answers(page: &RunPage, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws a command and its answer. If they may not fit, a button leads to the transcript.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_answer(answer: &Answer, is_main: bool, is_news: bool, send: &Callback<Msg>) -> Html {
     let text = answer.to_line();
     let offer = answer

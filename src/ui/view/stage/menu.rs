@@ -28,7 +28,6 @@ use crate::words::language::phrase;
 const MENU_ID: &str = "press-menu";
 
 /// Draws the open menu, if there is one.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let Some(menu) = menu::open(page).filter(|_| page.comparison_shown().is_none()) else {
         return Html::default();

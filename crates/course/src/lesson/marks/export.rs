@@ -10,7 +10,6 @@ const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 impl Marks {
     /// Returns the list as a CSV file.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn to_csv(&self) -> String {
         let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(Vec::new());
         for line in self.to_table() {

@@ -80,7 +80,6 @@ pub enum Namesakes {
 type Group = Vec<Vec<usize>>;
 
 impl Roster {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn new(class: &Class, choices: &Choices) -> Roster {
         let grid = Grid::new(class, &choices.columns);
         let needs_choice = grid.needs_choice();

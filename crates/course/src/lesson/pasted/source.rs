@@ -88,7 +88,6 @@ pub enum Obstacle {
 
 impl Source {
     /// Returns whether it has a hand-in, which may be damaged.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn has_hand_in(&self) -> bool {
         self.has_item(&|item| matches!(item, Item::HandIn(_)))
     }

@@ -77,7 +77,6 @@ impl Source {
     ///
     /// # Errors
     /// If it exceeds a limit.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn from_file(name: &str, bytes: &[u8], decode: Decoder) -> Result<Source, Rejection> {
         let mut unpacker = Unpacker::new(name, decode);
         unpacker.source.is_folder = false;
@@ -127,7 +126,6 @@ impl Unpacker {
     ///
     /// # Errors
     /// If the folder now exceeds a limit.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn add_file(&mut self, path: &str, bytes: Result<&[u8], Obstacle>) -> Result<(), Rejection> {
         self.add(Location { path, mail: None, depth: 0 }, bytes)
     }
@@ -145,7 +143,6 @@ impl Unpacker {
     }
 
     /// Puts the files into their students' folders.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn finish(self) -> Source {
         let Unpacker { mut source, files, .. } = self;
         let paths: Vec<&str> = files.iter().map(|file| file.path.as_str()).collect();

@@ -67,7 +67,6 @@ impl Ruler<'_> {
 
     /// Draws the row under the logs, in which the band ends with the word "saved". It continues the lowest row that has a
     /// saved entry.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn draw_saved_word(&self, paint: &Paint) -> String {
         let rows = Vec::from_iter(self.table.rows().map(|row| &row.saved[..]));
         let Some(own @ [.., (_, last)]) = rows.iter().rfind(|row| !row.is_empty()) else {
@@ -96,7 +95,6 @@ impl Ruler<'_> {
     }
 
     /// Draws the dashed line of a split with its word. The band of the row `above` continues behind the line.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn draw_split(&self, above: Stretches, paint: &Paint) -> String {
         let Ruler { left, right, font, .. } = *self;
         let word = phrase!("log.split").text();
@@ -115,7 +113,6 @@ impl Ruler<'_> {
 
     /// Draws the mark at a server's commitIndex, for an origin at the lower edge of its entries. With `has_label`, the mark
     /// hangs under that edge with its words. It is empty if the server is down, or if the table has no such marks.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn draw_knowledge(&self, line: &LogLine, has_label: bool, paint: &Paint) -> String {
         let Some(index) = line.pointers.commit.filter(|_| self.table.has_knowledge) else {
             return String::new();

@@ -40,7 +40,6 @@ struct Block<'a> {
 
 impl Ruler<'_> {
     /// Draws a group's notes, for an origin at the top of its first row. With `has_names`, dots may name their voters.
-    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     pub fn draw_notes(
         &self,
         group: &LogGroup,

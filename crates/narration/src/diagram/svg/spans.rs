@@ -40,7 +40,6 @@ impl Ruler<'_> {
 
     /// Draws a row's spans, the words after its end, and those of the `marks` that point into a past. With
     /// `shows_applied`, the spans that the server has applied are underlined.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn draw_spans(&self, line: &LogLine, marks: Pointers, shows_applied: bool, paint: &Paint) -> String {
         let mut drawn = String::new();
         for span in &line.spans {
@@ -126,7 +125,6 @@ impl Ruler<'_> {
 
     /// Draws the indexes above the pasts. In everyday words each band has its range, if all have room for that. Otherwise
     /// each band has a tick with its first index.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn draw_band_headings(&self, colour: &str) -> String {
         let bands = || self.table.columns.iter().flat_map(|column| &column.bands);
         let name = |band: &Band| name_range(band.first.0, band.last.0);

@@ -143,7 +143,6 @@ pub(super) fn handed_over(now: &Situation, request: &ChangeRequest, to: ServerId
 }
 
 /// Builds the card for a change of members that has no card of its own.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn changed(now: &Situation, request: &ChangeRequest) -> Card {
     card_with_outcome(phrase!("card.change"), phrase!("card.change.text"), now, request)
 }
@@ -163,7 +162,6 @@ pub(super) fn report_failed_change(card: Card, now: &Situation) -> Card {
 }
 
 /// Builds a card whose status says how far a change has come.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &ChangeRequest) -> Card {
     let status = match request.state {
         ChangeState::Preparing | ChangeState::Saving => phrase!("card.change.unsaved"),

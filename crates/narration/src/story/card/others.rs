@@ -18,7 +18,6 @@ const MAX_STATEMENT_CHARS: usize = 32;
 const MAX_TEXT_LETTERS: usize = 120;
 
 /// Builds the card for a statement. `event` is the statement's event, or `None` if that event is no longer kept.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn card(now: &Situation, statement: &Statement, event: Option<&Event>) -> Card {
     if let Some(card) = card_for_disturbed_write(now, statement) {
         return card;

@@ -10,7 +10,6 @@ const MINUTE: u64 = 60 * SECOND;
 const HOUR: u64 = 60 * MINUTE;
 
 /// Says how much time is left at `now`, or why a key whose time is up is still there.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_countdown(countdown: TimeLeft, now: Time) -> Phrase {
     match countdown {
         TimeLeft::Until(due_at) => phrase!("data.left", time = round_up(due_at - now)),

@@ -27,7 +27,6 @@ pub(super) struct Excerpt {
 impl Excerpt {
     /// Compares a value with `all` values of its key, which include it. `writes` are the key's recent writes, newest first.
     /// If no value is longer than `whole_letters`, the excerpt is the whole value.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(value: &Contents, all: &[&Contents], writes: &[&Command], whole_letters: usize) -> Excerpt {
         let whole = whole_letters.max(MAX_WHOLE_LENGTH);
         if all.iter().all(|it| print(it, whole + 1).chars().count() <= whole) {

@@ -178,7 +178,6 @@ impl Builder<'_> {
     }
 
     /// Gives each entry of a short log a box in front of an audience; `None` in any other case, or without room.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn lay_out_short_log(&self) -> Option<Layout> {
         if self.room.purpose == Purpose::Play || self.end.0 > MAX_SHORT_LOG {
             return None;
@@ -202,7 +201,6 @@ impl Builder<'_> {
         })
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn lay_out_long_log(&self) -> Layout {
         let numbers = MIN_LETTERS_FOR_NUMBERS.iter().filter(|least| self.room.letters >= **least).count();
         let margins = self.margins(self.room.letters >= MIN_LETTERS_FOR_ROLES, numbers);

@@ -90,7 +90,6 @@ pub(in crate::story) fn command_label(own: &Log, index: Index) -> Option<String>
 }
 
 /// Returns the labels of the configurations that these messages carry, which depend on the entries before them.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn label_changes<'a>(
     cluster: &Cluster,
     packets: impl Iterator<Item = &'a Packet>,
@@ -126,7 +125,6 @@ fn describe_change(old: &Configuration, new: &Configuration) -> Option<Phrase> {
 }
 
 /// Names a configuration's members: `S1–3`, with a learner `S1–3 (S4)`, or in a joint change `S1–3 → S3–5`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn name_members(Configuration { voters, outgoing, learners }: &Configuration) -> String {
     let old = outgoing.as_ref().map(|old| format!("{} → ", name_servers(old))).unwrap_or_default();
     let learners = if learners.is_empty() { String::new() } else { format!(" ({})", name_servers(learners)) };

@@ -101,7 +101,6 @@ impl EntryLine {
 impl LogTable {
     /// Fits the most important lines into a number of rows that are `letters` wide. The `chosen` entry comes first. Every line
     /// gets one row before a long command gets a second, except for that entry and for those with a remark.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn list_entries(&self, rows: usize, letters: usize, chosen: Option<(ServerId, Index)>) -> Listing {
         /// From this number of rows on, one is spared for saying what is left out.
         const MIN_ROWS_FOR_OMISSION: usize = 6;
@@ -195,7 +194,6 @@ impl LogTable {
 
 impl Builder<'_> {
     /// Returns the ranges of indexes that a snapshot covers and no log holds.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn list_compacted(&self) -> Vec<RangeInclusive<u64>> {
         let mut logs = BTreeMap::new();
         for own in self.machines().map(log) {
@@ -215,7 +213,6 @@ impl Builder<'_> {
 
     /// Returns the lines of the focus, then of conflicting and lost entries, and then of the newest. Lines of one index are
     /// neighbours.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn list_lines(&self, groups: &[LogGroup]) -> Vec<EntryLine> {
         let mut indexes = Vec::from_iter(self.room.focus);
         indexes.extend(self.list_differences());

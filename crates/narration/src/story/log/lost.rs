@@ -26,7 +26,6 @@ impl Builder<'_> {
     }
 
     /// Returns a lost entry in a column of this width.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn describe_lost(&self, lost: &CommittedEntry, letters: usize) -> LostCell {
         let label = match &lost.payload {
             Payload::Noop => Label::Flag,

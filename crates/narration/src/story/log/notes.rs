@@ -88,7 +88,6 @@ fn describe_receipts(cluster: &Cluster, count: &Count, index: Index, command: Op
 
 /// Returns the clients whose latest write is in a log. Each has that log's server, and its entry's index if it has had its
 /// answer. Under a load there are none, because they would change too fast.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_clients(cluster: &Cluster, pointing: &Pointing) -> Vec<(ServerId, Option<Index>, ClientNote)> {
     let describe = |client: &Client| {
         let call = client.latest().filter(|call| !call.operation.command.reads_only())?;

@@ -135,7 +135,6 @@ impl Builder<'_> {
     }
 
     /// Returns a server's snapshot, and its entries in the pasts. `runs` are the states of its entries.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn list_spans(&self, machine: &Machine, runs: &[Run], columns: &[Column]) -> Vec<Span> {
         let own = log(machine);
         let place = |run: Run| {
@@ -199,7 +198,6 @@ impl Builder<'_> {
     }
 
     /// Returns the width in which a server's snapshot shows its data, in characters.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn measure_snapshot(&self, machine: &Machine) -> usize {
         (measure(&name_snapshot(machine)[0]) + GAP).div_ceil(100)
     }
@@ -227,7 +225,6 @@ fn name_snapshot(machine: &Machine) -> Vec<String> {
 }
 
 /// Says where a log ends, if its last entry has no box; empty if it has one, or if the words don't fit after the log.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn describe_end(own: &Log, columns: &[Column]) -> String {
     let (index, term) = (own.last_index(), own.last_term());
     let has_box = own.get(index).is_some() && columns.iter().any(|it| it.index == index && !it.is_past());

@@ -48,7 +48,6 @@ impl Ballot {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn describe_refusal(&self, why: Denial) -> Phrase {
         let s = self.candidate;
         match why {
@@ -64,7 +63,6 @@ impl Ballot {
 
 /// Returns the answers in the elections of these counts, ordered by candidate and voter. An answer that hasn't left its
 /// voter isn't among them.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 pub(super) fn list(cluster: &Cluster, events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
     let (mut ballots, unread) = read_events(events, elections);
     for count in elections {

@@ -128,7 +128,6 @@ impl CountRow {
     }
 
     /// Says what the two rows of a joint change still need, such as `needs 1 more of S4,5`; `None` if both are full.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn describe_joint(rows: &[CountRow]) -> Option<String> {
         let mut short = rows.iter().filter(|row| row.got.len() < row.needed());
         let (first, is_alone) = (short.next()?, short.next().is_none());
@@ -217,14 +216,12 @@ fn has_open_read(cluster: &Cluster) -> bool {
 }
 
 /// Counts votes. Raft counts the server's own vote only once it is on disk, but this count shows that vote at once.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_votes(server: &Server, subject: Subject, votes: &[ServerId]) -> Count {
     let others = votes.iter().copied().filter(|id| *id != server.id);
     let got: Vec<ServerId> = [server.id].into_iter().chain(others).collect();
     new_count(server, subject, CountRow::list(server.configuration(), &got))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn count_confirmations(leader: &Server, events: &[Event]) -> Count {
     let others = leader.configuration().all_voters().into_iter().filter(|id| *id != leader.id);
     let got: Vec<ServerId> = [leader.id]
@@ -292,7 +289,6 @@ fn have_entries_arrived(events: &[Event]) -> bool {
 /// Returns the count of the election or commit for which a leader has just got a majority. Otherwise returns the count
 /// of the oldest uncommitted entry whose receipts the leader counts, or `OlderEntries` if it counts those of no
 /// uncommitted entry, although a majority has the first.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_for_leader(
     cluster: &Cluster,
     machine: &Machine,
@@ -341,7 +337,6 @@ fn count_for_leader(
 }
 
 /// Adds the receipts of voters that the leader has removed since, because it no longer keeps their matchIndex.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn restore_receipts(rows: &mut [CountRow], leader: &Server, index: Index, events: &[Event]) {
     let Role::Leader(state) = &leader.role else { return };
     let has_confirmed = |voter: ServerId| {

@@ -19,7 +19,6 @@ use crate::recording::Player;
 use crate::timeline::seek::BEGINNING;
 use crate::words::language::{Phrase, phrase};
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(round: &mut Round, cx: &mut Context, msg: PracticeAction) {
     match msg {
         // The shell handles these, because they need no open round.
@@ -84,7 +83,6 @@ fn add_to_progress(round: &Round, cx: &mut Context, given: Given, counts_answer:
 }
 
 /// Handles a clicker. Going on reveals the answer, then plays the mistake, and then asks the next case.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn turn(round: &mut Round, cx: &mut Context, direction: Direction) {
     if matches!(cx.visitor.course.bank(), LoadState::Failed(_)) {
         cx.pass_on(direction);
@@ -121,7 +119,6 @@ fn has_unseen_mistake(round: &Round, asks_class: bool) -> bool {
 }
 
 /// Returns what a key means in a round, if anything: letters and digits answer, and Enter goes on after a verdict.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn translate_key(press: &KeyPress, round: &Round) -> Option<Action> {
     match press {
         KeyPress { key, on: Focus::Page, .. } if key == "Enter" && round.is_revealed() => {

@@ -56,7 +56,6 @@ impl Source {
         value.parse().map_or_else(|_| Source::Unknown(format!("{CASE_FRAGMENT}={value}")), Source::Single)
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn fragment(&self) -> String {
         match self {
             Source::Own(skill) => match SKILL_NAMES.iter().find(|(known, _)| Some(*known) == *skill) {

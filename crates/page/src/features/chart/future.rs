@@ -34,7 +34,6 @@ fn find_current<'a>(chart: &'a ChartState, timeline: &Timeline) -> Option<&'a Re
 }
 
 /// Does one frame's part of the replay.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn play_slice(chart: &mut ChartState, timeline: &Timeline) {
     let end = timeline.latest();
     let is_current = find_current(chart, timeline).is_some();

@@ -88,7 +88,6 @@ pub fn under_field(page: &RunPage) -> Vec<(Answer, bool)> {
 
 /// Returns what a class sees, newest first: the two newest store commands. Another command comes before them only while it
 /// is the newest, has more to say than "Done", and no mistake in the field needs its room.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_for_class(page: &RunPage) -> Vec<Answer> {
     let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
     let waiting = page
@@ -120,7 +119,6 @@ fn list_for_class(page: &RunPage) -> Vec<Answer> {
 }
 
 /// Returns the newest command with its answer, for the empty field while presenting; `None` if `list_for_class` has it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_unlisted(page: &RunPage) -> Option<String> {
     let newest = latest(page).into_iter().next().filter(|it| it.is_typed && !it.result.is_empty())?;
     let is_listed = list_for_class(page).first() == Some(&newest);
@@ -128,7 +126,6 @@ pub fn describe_unlisted(page: &RunPage) -> Option<String> {
 }
 
 /// Describes a command that waits in the queue.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn of_waiting(run: &Run, waiting: &Waiting) -> Answer {
     let Waiting { id, statement, .. } = waiting;
     let Answer { command, is_typed, .. } = spell_waiting(waiting);
@@ -165,7 +162,6 @@ fn print_statement(statement: &Statement) -> String {
 }
 
 /// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn of_command(page: &RunPage, command: &Listed) -> Answer {
     let cluster = &page.run.timeline.frame().cluster;
     let has_outcome = command.has_answer() && !command.is_later && !command.is_undone;
@@ -522,7 +518,6 @@ fn add_expiry(answer: &mut Answer, cluster: &Cluster, call: &Call) {
 }
 
 /// Describes a watch. The newest change comes first, because the end of a long answer is folded.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_watch(watch: &WatchProgress) -> Answer {
     let lines: Vec<String> = list_changes(watch).into_iter().rev().chain([describe_watch(watch)]).collect();
     Answer { result: lines.join("\n"), can_change: watch.is_active, ..Answer::default() }

@@ -83,7 +83,6 @@ pub(crate) fn ask_name(activity: &mut Activity, cx: &mut Context) {
 }
 
 /// Goes on with the lines that have waited for a seek, once that has ended.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn resume_postponed(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let entrance = choose_entrance(&cx.page(run, role), Author::Typed);
     pasting::resume(run, role, cx, entrance);
@@ -128,7 +127,6 @@ fn run_shortcut(run: &mut Run, role: &mut Role, cx: &mut Context, action: UserAc
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
     let fault = statements.last().cloned();
     let branches = run.branches.all.len();

@@ -21,7 +21,6 @@ impl NamedClients {
         if self.source == identify(player) { self.clone() } else { NamedClients::of(player) }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn of(player: &Player) -> NamedClients {
         let mut named = NamedClients { ids: BTreeSet::new(), source: identify(player) };
         let mut text = None;
@@ -81,7 +80,6 @@ fn find_named(act: &Timed, text: Option<&str>) -> Option<ClientId> {
 }
 
 /// Returns whether a line has a word such as `c2:`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn mentions(text: &str, client: ClientId) -> bool {
     let name = format!("{client}:");
     text.to_lowercase().split([' ', '\t', ';']).any(|word| word.starts_with(&name))

@@ -24,7 +24,6 @@ pub(super) struct Newcomers {
 
 impl Newcomers {
     /// Looks at a statement that is about to run. Returns `None` if the network isn't split, or if no server arrives.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(cluster: &Cluster, statement: &Statement) -> Option<Newcomers> {
         // A split that heals by itself wouldn't heal the cuts that are made here.
         if cluster.schedule().is_some_and(Schedule::has_cuts) {
@@ -60,7 +59,6 @@ impl Newcomers {
     }
 
     /// Changes the newcomers' links, after their statement has run. *Undo* takes both back in one step.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn place(self, run: &mut Run, role: &Role, cx: &mut Context) {
         let statements =
             rewiring::join_side(&run.timeline.player().checked().cluster, &self.servers, &self.side);

@@ -107,7 +107,6 @@ fn brings_back(statement: &Statement, removed: ServerId) -> bool {
 }
 
 /// Takes care of the removals that were under way at `end`, when a reopened run was saved or shared.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn continue_removals(commands: &mut Commands, cluster: &Cluster, end: Time) {
     let was_under_way = |request: &ChangeRequest| {
         request.asked_at <= end && (request.state.is_open() || request.updated_at > end)

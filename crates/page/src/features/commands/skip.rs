@@ -47,7 +47,6 @@ pub fn count_remaining(run: &Run) -> Option<usize> {
 }
 
 /// Begins a skip. Playback stays paused or playing, as it was.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn start(run: &mut Run, role: &mut Role, cx: &mut Context, target: SkipTarget) {
     run.timeline.finish_seek();
     let now = run.timeline.player().now();
@@ -67,7 +66,6 @@ pub fn start(run: &mut Run, role: &mut Role, cx: &mut Context, target: SkipTarge
 }
 
 /// Does one frame's part of the skip that is under way.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_slice(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Some(skip) = run.timeline.take_skip().filter(|skip| skip.reached == run.timeline.player().now())
     else {

@@ -133,7 +133,6 @@ pub(super) fn enqueue(
 }
 
 /// Returns an offer to run a refused statement without the rule that refused it, if that rule may be switched off.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn offer_to_break_rule(page: &RunPage, statement: Statement) -> Option<Notice> {
     let rule = page.run.timeline.player().checked().cluster.find_refusing_rule(&statement);
     let rule = rule.filter(|rule| rule.info().breaks.is_some())?;

@@ -30,7 +30,6 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
     let listing = run.listing();
     let is_real = listing.cluster.is_replay();

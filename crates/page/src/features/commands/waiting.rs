@@ -69,7 +69,6 @@ pub(super) fn find_reason<'a>(
 }
 
 /// Says why a command in the queue waits.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe(commands: &Commands, cluster: &Cluster, statement: &Statement) -> Phrase {
     match find_reason(commands, cluster, statement, accepting_leader(commands, cluster)) {
         None => phrase!("result.waits.turn"),
@@ -97,7 +96,6 @@ fn describe_missing_leader(cluster: &Cluster, is_for_change: bool) -> Phrase {
 }
 
 /// Returns whether a learner can't be promoted yet, but should soon have the entries that it lacks.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn is_catching_up(cluster: &Cluster, leader: &Server, learner: ServerId) -> bool {
     let patience = Micros(MAX_CATCH_UP_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
     matches!(leader.check_change(&Change::Promote(learner)), Err(ChangeRefusal::NotCaughtUp { .. }))
@@ -108,7 +106,6 @@ fn is_catching_up(cluster: &Cluster, leader: &Server, learner: ServerId) -> bool
 }
 
 /// Returns whether a statement is a change of members that the leader could save now, with no other change under way.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn can_save_change(cluster: &Cluster, statement: &Statement) -> bool {
     let leader = cluster.leader().and_then(|id| facts::running_server(cluster, id));
     let goal = cluster.resolve_leader(statement).ok().and_then(|it| ChangeGoal::of(&it));

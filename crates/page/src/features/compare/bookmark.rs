@@ -23,7 +23,6 @@ pub fn write(both: &RunComparison) -> ComparisonBookmark {
 
 /// Opens a comparison again, after the run and its branches have been reopened. If the other run doesn't exist, nothing
 /// opens. If the stop doesn't exist, the comparison opens where a new one would.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn restore(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &ComparisonBookmark) {
     // A change that this release doesn't know opens nothing either.
     _ = super::begin(run, role, cx, bookmark.other.clone().into(), Some(bookmark.clone()));

@@ -20,7 +20,6 @@ use crate::timeline::stop_search::StopSearch;
 use crate::words::language::scenario_text;
 
 /// Applies one of the page's own actions about time or the picture to the comparison.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn steer(both: &mut RunComparison, playback: &Playback, action: &Action) {
     match action {
         Action::GoToStop(direction) => both.turn(*direction, playback),
@@ -60,7 +59,6 @@ impl RunComparison {
     }
 
     /// Plays both runs on for `wall` microseconds of real time.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn advance(&mut self, wall: f64, playback: &Playback) {
         let before = self.players.each_ref().map(last_event_id);
         let Some(Leg { side, segment, stop }) = &mut self.leg else {

@@ -19,7 +19,6 @@ use crate::sim::packet::Pattern;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(compare: &mut Compare, policy: Policy, cx: &mut Context, msg: WhatIfAction) {
     let Some(both) = compare.shown.as_mut().map(Rc::make_mut) else { return };
     let is_item = cx.lecture.is_at_comparison();

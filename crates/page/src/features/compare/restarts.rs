@@ -23,7 +23,6 @@ pub(super) fn parse(line: &str) -> Option<RollingRestart> {
 
 /// Returns two copies of the run, whose rolling restarts hand over only in the second. If the run has no rolling restart,
 /// both get one at the playhead, under load.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn make_runs(run: &Run, wanted: RollingRestart) -> Result<[ComparedRun; 2], String> {
     let mut recording = run.timeline.player().recording().clone();
     if recording.is_real() {

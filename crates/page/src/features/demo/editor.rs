@@ -122,7 +122,6 @@ fn describe_change(before: &Backdrop, now: &Backdrop) -> String {
     join_sentences(sentences)
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: DemoAction) {
     if !is_offered(&cx.page(run, role))
         && !matches!(msg, DemoAction::Keep | DemoAction::Open | DemoAction::Opened)

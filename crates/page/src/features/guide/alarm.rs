@@ -37,7 +37,6 @@ impl Alarm {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn judge_harm(page: &RunPage) -> Alarm {
     let frame = page.run.timeline.frame();
     // A lesson or a story is about its harm, and its statements aren't the visitor's.

@@ -66,7 +66,6 @@ fn describe_unsent(run: &Run) -> Option<String> {
 }
 
 /// Returns the red line without the sentences that the headline has already.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_red_line(page: &RunPage, narration: &Narration, since: Time) -> String {
     let frame = page.run.timeline.frame();
     let mut sentences =

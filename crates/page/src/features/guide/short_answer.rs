@@ -23,7 +23,6 @@ pub struct ShortAnswer {
 
 impl ShortAnswer {
     /// `explanations` are those of the line under the headline, oldest first.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(page: &RunPage, explanations: &[String]) -> ShortAnswer {
         let (cluster, events) = (&page.run.timeline.frame().cluster, page.run.timeline.player().events());
         let all = harm::add_latest_repeat(cluster, &page.run.timeline.frame().violations);

@@ -158,7 +158,6 @@ fn compare_figure_8() -> Control<Action> {
 
 /// Returns the buttons under the captions of Figure 8: its other ending, and the comparison for the ending that the rule
 /// decides. Empty for any other run.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn offer_figure_8(page: &Page) -> Vec<Control<Action>> {
     let shown = page.unmodified_scenario().filter(|_| page.surface.offers_detours());
     let [lost, kept] = figure_8_endings();

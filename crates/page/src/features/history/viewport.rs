@@ -231,7 +231,6 @@ impl Viewport {
     }
 
     /// Brings the layout, the scroll position and the scene up to date.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn update(&mut self, room: Room, present: &Present) {
         let Present { player, is_hurried, .. } = *present;
         let (event, now) = (current_event(player), player.now());

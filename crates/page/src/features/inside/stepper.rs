@@ -62,7 +62,6 @@ impl Stepper<'_> {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn update(&mut self, msg: InsideAction) {
         match msg {
             InsideAction::Step(direction) => self.step(direction),
@@ -146,7 +145,6 @@ impl Stepper<'_> {
 
     /// With *Guess first*, takes playback back to just before the first decision that the server has made since the event
     /// `seen`. The decision that the class was already guessing may happen. Call it before the frame is drawn.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn stop_before_decision(&mut self, seen: EventId) {
         let Some(server) = self.inside.current(self.timeline, *self.selection).map(|shown| shown.server)
         else {
@@ -221,7 +219,6 @@ impl Stepper<'_> {
     }
 
     /// Shows the checks by which a server has refused a statement, if the tool is open.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn show_refusal(&mut self, statement: &Statement) {
         if self.screen.tool() == Some(Tool::Inside)
             && let Some(refusal) = self.timeline.player().observe_refusal(statement)

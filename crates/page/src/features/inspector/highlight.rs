@@ -67,7 +67,6 @@ fn selectors_for(page: &RunPage, selection: Selection) -> Vec<String> {
 }
 
 /// Returns selectors for the copies of the write that was sent in an event; `None` if the transcript has no such write.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_selectors(run: &Run, event: EventId) -> Option<Vec<String>> {
     let cluster = &run.timeline.frame().cluster;
     let mut items = run.commands.transcript().items.iter().filter(|item| item.event == Some(event));

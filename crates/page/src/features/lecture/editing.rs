@@ -12,7 +12,6 @@ use crate::model::context::{Context, Request};
 use crate::model::layout::LibraryTab;
 use crate::words::language::phrase;
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(
     lecture: &mut Lecture,
     own: &mut OwnLecture,

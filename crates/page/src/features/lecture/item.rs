@@ -62,7 +62,6 @@ impl Item {
 
 /// Reads a stored line: a run's name, or a tab character and JSON.
 impl From<String> for Item {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn from(line: String) -> Item {
         let Some(json) = line.strip_prefix('\t') else { return Item::of_run(&line) };
         let ItemFields { run, address, change, note } = serde_json::from_str(json).unwrap_or_default();
@@ -75,7 +74,6 @@ impl From<String> for Item {
 }
 
 impl From<Item> for String {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn from(Item { subject, change, note }: Item) -> String {
         let fields = match subject {
             Subject::Run(name) if change.is_empty() && note.is_empty() => return name,
@@ -109,7 +107,6 @@ pub enum LectureEdit {
 }
 
 impl LectureEdit {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn apply(&self, items: &mut Vec<Item>) {
         match self {
             LectureEdit::Append(new) => {

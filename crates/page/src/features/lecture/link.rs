@@ -42,7 +42,6 @@ pub fn encode(
 }
 
 /// Returns the lecture in a link, or why it can't be opened. Returns `None` for any other link.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn decode(text: &str) -> Option<Result<Parcel, String>> {
     if !text[text.find('#')?..].starts_with(MARK) {
         return None;

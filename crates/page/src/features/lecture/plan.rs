@@ -65,7 +65,6 @@ pub fn find(text: &str) -> Result<u8, &'static str> {
 }
 
 /// Returns the items of the plan with these minutes, or else those of the longest plan.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn list_items(minutes: u8) -> Vec<Item> {
     let item =
         |(file, step, ..): &(&str, &str, _, _)| Item::of_address(&Link::lesson(file, Some(step)).fragment());

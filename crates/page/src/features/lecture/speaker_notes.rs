@@ -10,7 +10,6 @@ use crate::words::language::phrase;
 
 impl SpeakerNotes {
     /// Returns the notes for the current step, or for the current item of a lecture.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(page: &Page) -> SpeakerNotes {
         let of_step = SpeakerNotes::of_step(page);
         let Some(position) = page.lecture_position() else { return of_step };

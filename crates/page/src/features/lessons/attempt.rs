@@ -21,7 +21,6 @@ pub fn is_open(lesson: &LessonState) -> bool {
 }
 
 /// Keeps the attempt on screen, and counts it if what is playing reaches the goal. The run itself stays as it is.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn keep(lesson: &Rc<LessonState>, run: &Run, cx: &mut Context) {
     if !is_open(lesson) {
         return;
@@ -88,7 +87,6 @@ pub(crate) fn request_resume(lesson: &LessonState, cx: &mut Context) {
 }
 
 /// Puts the kept attempt, if there is one, into the run of a task that has just loaded.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Some(lesson) = role.lesson().filter(|lesson| is_open(lesson)).cloned() else { return };
     let Some(text) = cx.visitor.course.find_attempt(&lesson).cloned() else { return };
@@ -98,7 +96,6 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context) {
 }
 
 /// Begins the open step again for the student who has just taken over, with that student's own attempt.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn hand_over(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Role::Lesson(lesson) = role else { return };
     Rc::make_mut(lesson).given_answers.clear();

@@ -170,7 +170,6 @@ impl Course {
     }
 
     /// Returns whether the open task has a kept attempt, and shows its solution or its beginning instead.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn offers_attempt(&self, open: &LessonState) -> bool {
         let shows_other = open.at.solution == SolutionState::Played || open.at.actions == 0;
         open.is_staged() && shows_other && self.find_attempt(open).is_some()

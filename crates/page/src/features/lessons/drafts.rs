@@ -133,7 +133,6 @@ impl LessonPreview {
 
     /// Returns the link that holds a lesson or a challenge, or why there is none, and what `included` could add to it.
     /// Returns `None` if the lesson is ours.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn link_to_share(
         &self,
         link: &Link,

@@ -101,7 +101,6 @@ pub fn get_identity<'a>(homework: &Homework, course: &'a Course) -> &'a str {
 }
 
 /// Returns the hand-in with the best solutions so far; `None` until the student has said who they are, and solved something.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn make_hand_in(homework: &Homework, course: &Course) -> Option<HandIn> {
     let identity = get_identity(homework, course).trim();
     if identity.is_empty() || homework.items.iter().all(|item| course.find_code(item).is_none()) {

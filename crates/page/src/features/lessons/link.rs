@@ -89,7 +89,6 @@ impl Link {
 }
 
 /// Returns the items in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn read_homework(parameters: &Parameters) -> Vec<Item> {
     let list = parameters.values("homework").next().unwrap_or_default();
     let mut items = Vec::new();
@@ -104,7 +103,6 @@ pub(crate) fn read_homework(parameters: &Parameters) -> Vec<Item> {
 
 impl Homework {
     /// Reads a fragment, whose parameters are given too. Without any items, the result is empty.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn read(fragment: &str, parameters: &Parameters) -> Homework {
         let items = read_homework(parameters);
         // The label is free text, which `Parameters` would cut at its punctuation.
@@ -117,7 +115,6 @@ impl Homework {
     }
 
     /// Returns the fragment that leads through the items.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn fragment(&self) -> String {
         let list = self.items.iter().map(Item::to_string).collect::<Vec<_>>().join(",");
         let label = self.label.trim();

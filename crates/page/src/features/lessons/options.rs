@@ -91,7 +91,6 @@ pub(super) fn leaves_earlier_run(lesson: &LessonState) -> bool {
 
 /// Returns the rules to show with the picture, each with whether it is on: those that are off, and those that were off in
 /// the step before. A lesson for beginners shows none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn list_rules(lesson: &LessonState, cluster: &Cluster) -> Vec<(Rule, bool)> {
     if lesson.is_lesson_for_beginners() {
         return Vec::new();
@@ -106,7 +105,6 @@ pub fn list_rules(lesson: &LessonState, cluster: &Cluster) -> Vec<(Rule, bool)> 
 }
 
 /// Returns the options to show with the picture. A lesson for beginners shows none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn list(lesson: &LessonState, cluster: &Cluster) -> Vec<Setting> {
     let unusual = changed_settings(&cluster.settings);
     let earlier = lesson.at.earlier.as_ref().map_or(&[][..], |earlier| &earlier.settings);

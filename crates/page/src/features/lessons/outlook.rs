@@ -26,7 +26,6 @@ pub(super) fn sync_outlook(timeline: &mut Timeline, lesson: &mut Rc<LessonState>
 }
 
 /// Returns `None` outside a task.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn assess(player: &Player, lesson: &LessonState) -> Option<Outlook> {
     let at = &lesson.at;
     let assignment = lesson.assignment()?;

@@ -68,7 +68,6 @@ const MISTAKE_NAMES: [(Option<bool>, &str); 3] = [(None, "none"), (Some(true), "
 const MISTAKE_LETTERS: [(Option<bool>, char); 3] = [(None, '.'), (Some(true), 'y'), (Some(false), 'n')];
 
 impl Practice {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn write(&self) -> String {
         let mut text = String::new();
         for (topic, record) in &self.mastery.0 {
@@ -88,7 +87,6 @@ impl Practice {
     }
 
     /// Merges the words of one line. Returns `None` if the line can't be read.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn take(&mut self, words: &[&str]) -> Option<()> {
         match *words {
             ["decided", topic, answers, right_yes, right_no, mistake] => {
@@ -305,7 +303,6 @@ impl Progress {
         Ok(())
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn take_lines(&mut self, text: &str) {
         for line in text.lines().skip(1).map(str::trim_end) {
             if self.take_line(line).is_none() {

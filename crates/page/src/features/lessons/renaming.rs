@@ -26,7 +26,6 @@ struct Rotation {
 
 /// Returns the lesson up to the question at `step`, with the servers of that question's run renamed. `variant` picks
 /// among the possible names. `None` if no renaming is confirmed.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn rename_servers(lesson: &Lesson, step: usize, variant: u32) -> Option<Lesson> {
     let (original, servers) = play_question(lesson, step, None)?;
     if servers < 2 || names_a_range(&lesson.steps[step]) {

@@ -43,7 +43,6 @@ pub fn upcoming(lesson: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest>
 }
 
 /// Returns the requests of idle clients, up to the first line that is neither a request nor a cut in the network.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn opening_requests(script: &str, cluster: &Cluster, is_task: bool) -> Vec<UpcomingRequest> {
     let describe = |(client, operation): (ClientId, Operation)| UpcomingRequest {
         client,

@@ -37,7 +37,6 @@ pub fn shows_reason(lesson: &LessonState) -> bool {
 }
 
 /// Returns whether the latest event is a caption that the slide has as its text, so that the headline needn't repeat it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn has_caption_as_text(page: &RunPage) -> bool {
     let Some(lesson) = page.lesson() else { return false };
     let has_no_exercise = lesson.step().is_some_and(|step| matches!(step.part, Part::Read));

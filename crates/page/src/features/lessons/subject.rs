@@ -36,7 +36,6 @@ pub fn of(page: &Page) -> Subject {
     Subject { has_data: subject.has_data || !page.is_staged(), ..subject }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_story(page: &RunPage, story: Story) -> Subject {
     let script = match story {
         Story::Scenario(scenario) => scenario.script(),
@@ -117,7 +116,6 @@ pub(super) fn of_step(lesson: &LessonState) -> Subject {
 }
 
 /// Returns whether *Data* has nothing to show. During a question, it shows only what a server has applied.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn is_data_empty(cluster: &Cluster, is_quiz: bool) -> bool {
     if cluster
         .machines

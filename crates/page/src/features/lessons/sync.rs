@@ -35,7 +35,6 @@ pub(crate) fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
     run.timeline.segment_mut().take_if(|_| is_over && !role.is_staged());
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn sync_lesson(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
     let is_improvised = cx.surface.asks_class() && lesson.at.away;
     if lesson.at.is_improvised != is_improvised {

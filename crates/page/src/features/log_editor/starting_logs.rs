@@ -23,7 +23,6 @@ use crate::words::language::phrase;
 
 /// Reads the logs of all servers from S1 to the last server that hasn't left the cluster. Configuration entries become
 /// entries without a command.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn read(cluster: &Cluster) -> StartingLogs {
     let count = cluster.machines.keys().rfind(|id| !is_gone(cluster, **id)).map_or(1, |id| id.0);
     let mut logs = StartingLogs::default();
@@ -86,7 +85,6 @@ pub(crate) fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Give
 }
 
 /// Returns the set-up of a run with these logs and the present settings. `given` replaces one server's state.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn setup(open: Option<&Timeline>, logs: &StartingLogs, mut given: Option<Given>) -> Setup {
     let rows = &logs.table.logs;
     // The servers start in the highest term that occurs anywhere. If they started in a lower term, one of them could be

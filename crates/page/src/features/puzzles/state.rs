@@ -72,7 +72,6 @@ impl Puzzles {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn fragment(&self) -> String {
         match &self.mode {
             Mode::Own { solution, .. } => {

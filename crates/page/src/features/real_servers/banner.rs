@@ -93,7 +93,6 @@ impl Banner {
     }
 }
 
-#[inline(never)]
 fn describe(page: &Page) -> Banner {
     let live = page.services.live.as_deref();
     let is_present = matches!(page.activity, ActivityRef::Connecting)

@@ -18,14 +18,12 @@ const SHORTCUT_DELAY: f64 = 600_000.0;
 const MAX_WAIT: f64 = 1_000_000.0;
 
 /// Queues a statement for the real cluster.
-#[inline(never)]
 pub fn send(live: &mut Live, statement: Statement) {
     (live.answer, live.highlight) = (format!("{statement} …"), None);
     live.outbox.queue.push_back(statement);
 }
 
 /// Returns the next statement to send, if it is due. `may_be_word` says whether the latest shortcut may yet be taken back.
-#[inline(never)]
 pub(crate) fn take_due(live: &mut Live, may_be_word: bool, is_live: bool) -> Option<Statement> {
     let outbox = &mut live.outbox;
 

@@ -67,7 +67,6 @@ pub(crate) fn shows_real_run(page: &RunPage) -> bool {
 }
 
 /// Returns whether nothing can change until the servers send something.
-#[inline(never)]
 pub(crate) fn is_idle(page: &RunPage) -> bool {
     let Some(live) = &page.services.live else { return false };
     let has_played_all =

@@ -78,7 +78,6 @@ impl Live {
 
     /// Lets `wall` microseconds pass while the page tracks the real time, or connects. Returns the player of a new recording
     /// once it has caught up.
-    #[inline(never)]
     pub(crate) fn advance(
         &mut self,
         timeline: Option<&mut Timeline>,
@@ -123,7 +122,6 @@ impl Live {
     }
 
     /// Ends the tracking if a message has left the present, and keeps a playhead in the past within what is known.
-    #[inline(never)]
     pub(crate) fn sync(&mut self, timeline: Option<&mut Timeline>) {
         let Some(timeline) = timeline else { return self.highlight = None };
         if timeline.is_live() {
@@ -153,7 +151,6 @@ pub(crate) fn is_at_end(timeline: &Timeline) -> bool {
 }
 
 /// Plays `wall` microseconds of what real servers did earlier. At the end of a recording the simulator takes over.
-#[inline(never)]
 pub(crate) fn play_past(timeline: &mut Timeline, live: Option<&mut Live>, wall: f64) {
     if is_at_end(timeline) {
         // `real off` is never refused in a replay.

@@ -128,7 +128,6 @@ impl Page<'_> {
     }
 
     /// Returns the name of the most important thing that isn't saved, given that [`Page::has_unsaved_work`] holds.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn name_unsaved_work(&self) -> String {
         let pending = &self.services.pending;
         match pending.runs.keys().next() {

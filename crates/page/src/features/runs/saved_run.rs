@@ -20,7 +20,6 @@ pub fn write(run: &Run) -> String {
 }
 
 /// Returns all that is stored of a run.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn capture(run: &Run) -> SavedRun {
     let open = SavedBranch {
         recording: run.timeline.player().recording().clone(),
@@ -117,7 +116,6 @@ pub(crate) fn hash_content(text: &str) -> TextHash {
 }
 
 /// Returns whether two saved runs have the same content, also if only one of them has been converted from the old meanings.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn is_copy_of(one: &str, other: &str) -> bool {
     let convert = |text: &str| Some(hash_content(&SavedRun { speed: Some(0), ..read(text).ok()? }.to_file()));
     hash_content(one) == hash_content(other)

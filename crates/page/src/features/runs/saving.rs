@@ -19,7 +19,6 @@ pub(crate) fn claim_if_listed(visit: &mut Visit, lecture: &OwnLecture, run: Opti
 }
 
 /// Deletes the saved run of a story or a step whose only "what if" has been undone or deleted.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn withdraw(pending: &mut Pending, effects: &mut Vec<Effect>, name: &str, seen: Option<TextHash>) {
     effects.retain(|effect| *effect != Effect::SaveRun);
     pending.requests.extend(seen.map(|seen| Request::Withdraw { name: name.into(), seen }));

@@ -271,7 +271,6 @@ impl SavedWork<'_> {
     }
 
     /// Returns where any tab has left the latest lecture; `None` if no lecture was given.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn load_lecture_place(&self) -> Option<Cursor> {
         let stored = self.storage.get(LECTURE_PLACE_KEY).unwrap_or_default();
         match stored.split_once('\n') {
@@ -280,7 +279,6 @@ impl SavedWork<'_> {
         }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn save_lecture_place(&mut self, place: Cursor) {
         // If the storage is full, the old place must not hide the new one.
         self.storage.remove(LECTURE_PLACE_KEY);

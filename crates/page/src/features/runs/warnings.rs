@@ -55,7 +55,6 @@ impl Warnings {
     }
 
     /// Says which statement of an opened run the cluster has refused, if any, once the run has arrived at its playhead.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn verify(
         &mut self,
         timeline: &Timeline,

@@ -135,7 +135,6 @@ pub(crate) fn list_covers(page: &Page) -> impl Iterator<Item = Layer> {
 }
 
 /// Returns the layer that takes a press of the clicker; `None` if the activity does.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn find_for_clicker(page: &Page, direction: Direction) -> Option<Layer> {
     list_open(page).find(|layer| layer.takes_clicker(page, direction))
 }
@@ -152,7 +151,6 @@ fn steps_through_inside(page: &Page, direction: Direction) -> bool {
 
 /// Returns what a press of Escape does: it stops a long wait, leaves a field, or closes one layer. It never leaves a
 /// lesson, because that would lose work.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn message_for_escape(page: &Page, focus: Focus) -> Action {
     let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.commands.mistake().is_some());
     if page.run().is_some_and(|run| run.timeline.skip().is_some()) {

@@ -24,7 +24,6 @@ use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
 /// Runs the next line, or the next part of a long one. Returns false if there is none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn run_next(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
     let Some(script) = run.script.clone() else { return false };
     if !run.script_progress.lines.as_ref().is_some_and(|lines| Rc::ptr_eq(lines, &script.lines)) {

@@ -106,7 +106,6 @@ pub fn describe_errors(all: &ScriptErrors) -> String {
 }
 
 /// Lists the numbers of a script's lines with what is wrong there, one on each line; `None` if there are none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe_wrong_lines(lines: &[(usize, String)]) -> Option<String> {
     let mut rows = Vec::new();
     for (number, message) in lines.iter().take(MAX_NAMED_LINES) {

@@ -19,7 +19,6 @@ use crate::timeline::playback::SPEEDS;
 use crate::words::language::phrase;
 
 /// Applies an action, and returns what the browser has to copy or download.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(sharing: &mut Sharing, page: &Page, action: ShareAction) -> Option<Effect> {
     match action {
         ShareAction::Show => reset(sharing, page, Locks::default()),

@@ -145,7 +145,6 @@ impl Sharing {
     }
 
     /// Says what the link to a run holds.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn describe_run(&self) -> String {
         let run = match self.other_branches {
             0 => phrase!("share.anyone_who_opens"),
@@ -170,7 +169,6 @@ impl Sharing {
     }
 
     /// Returns each option that adds something private to a lesson's link, with its label and whether it is on.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn list_private_choices(&self) -> Vec<(LinkOption, &'static str, bool)> {
         let Sharing { private, included, .. } = self;
         let choices = [

@@ -17,7 +17,6 @@ pub fn of(page: &RunPage, emphasis: &Emphasis) -> Vec<Note> {
     list_notes(&page.run.timeline.frame().cluster, &counts, emphasis.is_slide.then_some(&*emphasis.pointing))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_beside_harm(page: &RunPage, emphasis: &Emphasis) -> Vec<Note> {
     if pointing::find_harm(page).is_some_and(|harm| harm.victim.is_some()) {
         return Vec::new();

@@ -81,7 +81,6 @@ impl ListedAction {
 
 /// Returns the actions for the selected item; empty if the item no longer exists. For a log entry, returns the actions
 /// of the entry's server.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn of_selection(cluster: &Cluster, selection: Selection) -> Vec<ListedAction> {
     match selection {
         Selection::Server(id) | Selection::Entry(id, _) => of_server(cluster, id),
@@ -92,7 +91,6 @@ pub fn of_selection(cluster: &Cluster, selection: Selection) -> Vec<ListedAction
 }
 
 /// Returns a server's actions. Opposite actions, such as crashing and starting, have the same position in the list.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
     let Some(machine) = cluster.machines.get(&id) else { return Vec::new() };
     let (is_up, is_member) = (machine.host.is_some(), words::is_member(cluster, id));
@@ -252,7 +250,6 @@ fn one_way(cluster: &Cluster, links: Vec<Ends>, cut_label: Phrase, heal_label: P
 }
 
 /// Returns a link's actions.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn of_link(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Vec<ListedAction> {
     let (there, back) = (cluster.network.is_cut(from, to), cluster.network.is_cut(to, from));
     let both = Ends { from, to, both: true };

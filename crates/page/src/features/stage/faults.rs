@@ -38,7 +38,6 @@ pub fn list(page: &RunPage) -> Vec<Choice> {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(page: &RunPage) -> Vec<Choice> {
     let cluster = &page.run.timeline.frame().cluster;
     let faults = schedule::list_active(page)

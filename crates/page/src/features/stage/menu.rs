@@ -71,7 +71,6 @@ pub fn explain_refusal(page: &RunPage, packet: &Packet) -> Option<String> {
 }
 
 /// Says why the votes that are drawn on a link were refused. Returns `None` if it has none, or if a lesson's question is open.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn explain_refused_votes(page: &RunPage, Ends { from, to, .. }: Ends) -> Option<String> {
     let tallies = Tallies::of(&page.run.timeline.frame().cluster, page.run.timeline.player().events());
     let mut sentences = Vec::new();
@@ -91,14 +90,12 @@ fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
     actions.into_iter().filter(|action| action.is_enabled).map(item).collect()
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn add_page_actions(items: &mut Vec<MenuItem>, page: &Page) {
     if let Choice { label, msg: Some(action), .. } = network::edit_logs(page) {
         items.push(MenuItem { symbol: Symbol::Log, label, action, is_main: false });
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_server(cluster: &Cluster, id: ServerId) -> Option<Menu> {
     let machine = cluster.machines.get(&id)?;
     let items = items(action_list::of_server(cluster, id));
@@ -114,7 +111,6 @@ fn of_server(cluster: &Cluster, id: ServerId) -> Option<Menu> {
     Some(Menu { subject: Selection::Server(id), title: id.to_string(), state: state.to_string(), items })
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_link(cluster: &Cluster, low: Party, high: Party) -> Menu {
     let ends = Ends { from: low, to: high, both: true };
     Menu {
@@ -135,7 +131,6 @@ fn describe_link(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Phrase {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_message(flight: &Flight) -> Menu {
     let packet = &flight.packet;
     Menu {
@@ -146,7 +141,6 @@ fn of_message(flight: &Flight) -> Menu {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_client(page: &RunPage, id: ClientId) -> Option<Menu> {
     let item = |symbol, label: String, statement: Statement| MenuItem {
         symbol,

@@ -65,7 +65,6 @@ impl Choice {
 }
 
 /// Returns the rows of buttons, which come below the part where the user chooses servers to split off.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn rows(page: &RunPage) -> Vec<Row> {
     let cluster = &page.run.timeline.frame().cluster;
     let setting = |label: String, setting: Setting| Choice {

@@ -11,7 +11,6 @@ use crate::sim::statement::{ClientId, Ends, Statement};
 const LOAD_CLIENTS: usize = 3;
 
 /// Returns the press that starts a fault so that its effects can be seen: in real time, and with a load unless there is one.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn start(run: &Run, fault: Statement) -> Action {
     let mut statements = start_load(run);
     statements.push(fault);

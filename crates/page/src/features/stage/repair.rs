@@ -43,7 +43,6 @@ pub fn is_offered(page: &RunPage) -> bool {
 
 /// Goes back to just before nextIndex jumped, and plays from there with `back-up=entry`. The original run is kept as a
 /// branch.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn replay_by_entry(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Some(jump) = first_jump(&run.timeline) else { return };
     run.timeline.move_to_event(EventId(jump.0 - 1));

@@ -27,7 +27,6 @@ fn works(cluster: &Cluster, from: ServerId, to: ServerId) -> bool {
 
 /// Returns the statements after which exactly those directions work that `should_work` accepts. Only links between a
 /// `moved` server and another server may have to change, and each in both directions.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn rewire(
     cluster: &Cluster,
     moved: &[ServerId],

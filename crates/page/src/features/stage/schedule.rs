@@ -10,7 +10,6 @@ use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns a row for each fault, and one for the load.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn rows(page: &RunPage) -> Vec<Row> {
     vec![random_faults(page), rolling_restart(page), flapping(page), load(page)]
 }

@@ -52,7 +52,6 @@ fn loses_write(player: &Player) -> bool {
 
 /// Opens the close-up at the caption about the mistake, and where a forgetful disk then shows. Closes it at the story's
 /// other captions. Captions are counted from 1.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn on_arrival(run: &mut Run, screen: &mut Screen, note_number: usize) {
     let Some((position, server)) = mistake_caption::find(run.timeline.player()) else { return };
     let rule = run.timeline.player().recording().ever_broken().broken().next();

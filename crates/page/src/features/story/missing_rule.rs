@@ -6,7 +6,6 @@ use crate::recording::Recording;
 use crate::words::language::{Phrase, phrase};
 
 /// Adds captions to a script that switches the rule off. Returns the script as it is if it has no story.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn add_captions(rule: Rule, script: String) -> String {
     let story = match describe_stall(rule) {
         Some(cause) => write_stall(&script, rule, cause),

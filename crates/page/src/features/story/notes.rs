@@ -46,7 +46,6 @@ pub fn exist(run: &Run) -> bool {
 
 /// Finds the run's ending again if the run has changed. Our own stories, embeds, runs that show a broken rule, and demos
 /// whose ending was deleted, end at their last caption.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
     let revision = Some(run.timeline.player().edition());
     if std::mem::replace(&mut run.guide.ending_revision, revision) == revision {
@@ -156,14 +155,12 @@ pub fn are_told(page: &RunPage) -> bool {
 }
 
 /// Returns whether the open branch is what the lecture's current item plays, and has only automatic stops.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn is_item_without_captions(page: &RunPage) -> bool {
     let run_name = page.lecture.cursor().and_then(|cursor| cursor.item.run_name());
     run_name == Some(page.run.name.as_str()) && !exist(page.run) && find_story(page.run).is_none()
 }
 
 /// Returns the branch of which a new branch would be a "what if"; `None` if the new branch would be the run from now on.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn find_story_to_keep(page: &RunPage) -> Option<u32> {
     match find_story(page.run) {
         Some((story, _)) => Some(story),
@@ -179,7 +176,6 @@ pub(crate) fn find_what_if(page: &RunPage) -> Option<(u32, Time)> {
 /// Returns the branch that has the run's story, and the time at which the open branch left that story; `None` if the
 /// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story. If
 /// that parent has no captions either, the branch must have begun as a "what if".
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn find_story(run: &Run) -> Option<(u32, Time)> {
     fn notes(recording: &Recording) -> Vec<&Timed> {
         recording.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()

@@ -7,7 +7,6 @@ use crate::timeline::job::Job;
 use crate::timeline::stop_search::PressKind;
 
 /// Repeats the press, which searches for one more frame. Playing, seeking or changing the run cancels the press.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn repeat(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Some(Job::FindStop(press)) = run.timeline.job() else { return };
     if run.timeline.playback().playing || !press.search.is_for(run.timeline.player()) {

@@ -21,7 +21,6 @@ pub enum Refusal {
 
 impl Refusal {
     /// Returns the reason for the visitor; `None` if it needs no words.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn describe(self) -> Option<String> {
         let reason = match self {
             Refusal::Meaningless => return None,

@@ -51,7 +51,6 @@ pub fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, left: Option<(St
 }
 
 /// Leaves the "what if" in which the last visit has ended, for the run's story.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn leave_abandoned_what_if(run: &mut Run, role: &mut Role, cx: &mut Context) {
     if notes::find_story(run).is_some() {
         open_story(run, role, cx);
@@ -204,7 +203,6 @@ fn read(text: &str) -> Result<Content, String> {
 }
 
 /// Says why a text is no valid script, and names all its wrong lines.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_unreadable(text: &str) -> String {
     let has_statement = text.lines().any(|line| parse_lines(line).is_ok_and(|it| !it.is_empty()));
     match Script::parse(text) {

@@ -22,7 +22,6 @@ use crate::shell::update::finish;
 use crate::words::language::{Slot, phrase};
 
 /// Handles a report, and returns the action that continues it, if there is one.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
     match msg {
         StorageReport::Listed { runs, lecture, students, is_available } => {

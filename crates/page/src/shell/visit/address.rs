@@ -76,7 +76,6 @@ pub(crate) fn count_covers(page: &Page) -> usize {
 }
 
 /// Brings the browser's history up to date with the model.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn sync(model: &mut Model) {
     let adds_entries = model.surface.owns_history();
     let place = model.visit.here.id;
@@ -132,7 +131,6 @@ impl AddressBar {
 }
 
 /// Shows what belongs to the entry that the browser has gone to. `entry` is `None` if a link has just made the entry.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEntry>) {
     let Some(entry) = entry else {
         return follow_link(model, fragment, |model| open(model, fragment));
@@ -254,7 +252,6 @@ fn open_route(model: &mut Model, fragment: &str, route: Route, open: fn(&mut Mod
 }
 
 /// Opens the address with which the page was loaded. With `has_run`, the visitor's copy of a link's run is already open.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
     let route = Route::parse(fragment);
     let is_run_link = matches!(route.target, Target::Run(_));
@@ -275,7 +272,6 @@ pub(crate) fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
 }
 
 /// Records that the browser already shows the address of the place that a reload has restored.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn accept(model: &mut Model, fragment: &str) {
     // A bookmark describes only the place under this page.
     if fragment.starts_with(figure_2::FRAGMENT) {

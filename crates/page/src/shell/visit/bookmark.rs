@@ -41,7 +41,6 @@ use crate::story::turning::stops::moment_of;
 use crate::timeline::playback::Pause;
 
 /// Describes the open place. The bookmark still has the text of a saved run, for [`named_run::take_text`].
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn write(page: &Page) -> Bookmark {
     let here = &page.visit.here;
     if let Some(pending) = &here.pending {
@@ -198,7 +197,6 @@ fn write_view(page: &RunPage) -> ViewBookmark {
 
 /// Opens a bookmark in a fresh place. A lesson or the past of real servers has to load first, and [`finish`] then does
 /// the rest.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
     let stored_role = find_role(&bookmark.kind).filter(|_| bookmark.has_run());
     match stored_role.clone() {
@@ -302,7 +300,6 @@ fn restore_playhead(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Boo
 }
 
 /// Returns to the stop of a bookmark once its lesson, or the recording of the real servers, has loaded.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn finish(model: &mut Model) {
     if model.page().lesson().is_none() {
         return return_to_real_past(model);

@@ -30,7 +30,6 @@ const MAX_EVENTS_IN_SNAPSHOT: u64 = 3_000;
 impl Model {
     /// Goes to a new place with this activity. Returns `false` if the open run can't be left, and then changes nothing but
     /// the notice.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn open(&mut self, activity: Activity) -> bool {
         // A look at a scenario or a puzzle loses nothing, because the latest own run is always remembered.
         let is_glance = matches!(
@@ -63,7 +62,6 @@ impl Model {
     }
 
     /// Goes to a place that the visitor knows. Returns `false`, and changes nothing, if the move leads nowhere.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn go(&mut self, to: Move) -> bool {
         let here = self.visit.here.id;
         match to {

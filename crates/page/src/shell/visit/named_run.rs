@@ -24,7 +24,6 @@ pub(super) fn find_text(page: &Page, bookmark: &Bookmark) -> Option<String> {
 }
 
 /// Returns the bookmark that opens a place now. That is the same `Rc` unless the place's saved run has changed.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn catch_up(page: &Page, bookmark: Rc<Bookmark>) -> Rc<Bookmark> {
     let pending = &page.services.pending;
     let text = pending.texts.get(&bookmark.run_name);

@@ -39,7 +39,6 @@ pub struct TabMemory {
 
 /// Returns the text to store as the page closes; `None` if the visitor has only watched the opening screen.
 /// The caller must first save the open run.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn write(page: &Page) -> Option<String> {
     let course = &page.visitor.course;
     let marking = &page.visitor.marking;
@@ -109,7 +108,6 @@ fn measure(place: &Bookmark) -> usize {
 
 /// Gives a blank model the list of marks, and opens the place of the browser's current entry. Returns `false` if the tab
 /// doesn't remember that place, and the caller must then open the address.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok();
     let stored = stored.filter(|it| (VERSION_WITH_COPIES..=VERSION).contains(&it.version));
@@ -197,7 +195,6 @@ fn read_playhead(text: &str) -> Option<PlayheadBookmark> {
 }
 
 /// Applies the bookmark of an earlier release, after the page has opened its address.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn restore_first_version(model: &mut Model, memory: &TabMemory) {
     if memory.has_same_address {
         first_bookmark::restore(model, &memory.text);

@@ -101,7 +101,6 @@ impl Lines {
     }
 
     /// Joins all lines into one, which also covers keys that appear later.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn join_all(&mut self) -> LineId {
         if let Some(id) = self.all_keys_line {
             return id;
@@ -129,7 +128,6 @@ impl Lines {
     }
 
     /// Joins two lines. The slot of the smaller one points to the larger one, which keeps the chains of slots short.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn join(&mut self, one: LineId, other: LineId) -> LineId {
         let (one, first, first_size) = self.find(one);
         let (other, second, second_size) = self.find(other);

@@ -127,7 +127,6 @@ fn is_established(cluster: &Cluster, leader: &Server) -> bool {
 
 impl Onset {
     /// Returns how an event would begin an outage; `None` if it has no effect that explains one.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(event: &Event) -> Option<Onset> {
         let effect = event.news.iter().find_map(|news| match *news {
             EventDetail::Crashed { server, .. } => Some(Onset::Crash(server)),

@@ -100,7 +100,6 @@ impl Outages {
     }
 
     /// Records an event during an outage, or just after one.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn record_recovery(&mut self, event: &Event, cluster: &Cluster, mut has_changed: bool) {
         let mut has_committed = false;
         for (server, note) in event.notes() {
@@ -150,7 +149,6 @@ impl Outages {
     }
 
     /// Begins or continues an outage.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn record_obstacle(&mut self, event: &Event, cluster: &Cluster, obstacle: Obstacle) {
         let hosts = cluster.machines.values().flat_map(|machine| &machine.host);
         let term = hosts.map(|host| host.server.current_term).max().unwrap_or_default();

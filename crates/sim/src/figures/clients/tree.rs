@@ -89,7 +89,6 @@ impl RequestTree {
     }
 
     /// Marks a request as wrong.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn mark_as_wrong(&mut self, request: &Request) {
         Arc::make_mut(&mut self.root).mark_as_wrong(self.bits, request);
     }
@@ -106,7 +105,6 @@ impl Node {
         Arc::new(Node::Leaf(Vec::new()))
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn grow_and_insert(&mut self, old_bits: u32, bits: u32, request: Request) {
         for _ in old_bits..bits {
             if !matches!(self, Node::Leaf(_)) {

@@ -93,7 +93,6 @@ impl OpenRequest {
         self.is_refused = false;
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn blame_timeout(&mut self, call: &Call, cluster: &Cluster) -> WaitCause {
         let leader = cluster.leader().and_then(|id| facts::running_server(cluster, id));
         let is_being_saved =

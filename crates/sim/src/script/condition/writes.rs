@@ -95,7 +95,6 @@ impl<'a> SentWrite<'a> {
 }
 
 /// Checks that one write has all the properties. The error says what the write that comes closest lacks.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn check(
     cluster: &Cluster,
     client: Option<ClientId>,

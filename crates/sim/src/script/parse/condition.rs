@@ -117,7 +117,6 @@ fn fate(word: &Word) -> Result<ExpectedFate, Error> {
 }
 
 /// Parses one or more properties of a write.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_properties(words: &mut Cursor) -> Result<Vec<WriteProperty>, Error> {
     let mut properties = Vec::new();
     while properties.is_empty() || words.peek().is_some() {

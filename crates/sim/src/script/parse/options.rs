@@ -62,7 +62,6 @@ pub(super) fn is_condition(word: &Word) -> bool {
 }
 
 /// Returns the error for a refused command that has an option which the store lacks; `None` if it has no such option.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn find_missing(words: &[Word]) -> Option<Error> {
     let (name, rest) = words.split_first()?;
     let (_, arguments, missing, usage) = MISSING_OPTIONS.iter().find(|(command, ..)| name.is(command))?;

@@ -59,7 +59,6 @@ fn split_off_statement(line: &str) -> Option<(&str, &str)> {
 
 /// Refuses a store command that is ambiguous. Any other line passes. `is_for_redis` says that the line was copied from
 /// `redis-cli`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
     if first_word(line).eq_ignore_ascii_case("select") && greetings::answer(line).is_none() {
         return Err(Problem::new(phrase!("paste.select")));

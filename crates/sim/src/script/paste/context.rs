@@ -7,7 +7,6 @@ use super::{Problem, programs, transcript};
 
 /// Returns the number of the first line that can't be run without the wrong lines; `None` if all other lines keep their
 /// meaning. `problems` must be in the order of the text.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_first_dependent_line(text: &str, problems: &[Problem]) -> Option<usize> {
     let rows: Vec<&str> = text.lines().collect();
     let start_of = |problem: &Problem| problem.transaction_start.unwrap_or(problem.number);

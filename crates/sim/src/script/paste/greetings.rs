@@ -34,7 +34,6 @@ const ABOUT_PROGRAM: [&str; 12] = [
 ];
 
 /// Returns the page's answer to a line that only greets or inspects a server; `None` for any other line.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn answer(line: &str) -> Option<Phrase> {
     let words = text::words(line).ok()?;
     let reply = |text: String| phrase!("paste.greeting", answer = text);

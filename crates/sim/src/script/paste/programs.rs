@@ -55,7 +55,6 @@ pub(super) fn split_call(line: &str) -> Option<(&'static str, &str)> {
 }
 
 /// Returns the commands in a line that calls a program. A command is empty if its call only connects.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn unwrap(line: &str) -> Result<Vec<String>, Problem> {
     let (calls, comment) = shell::split_commands(line);
     let mut commands: Vec<String> = Vec::new();

@@ -52,7 +52,6 @@ pub(super) fn is_set(name: &Word) -> bool {
 
 /// Returns a `SET` with all words after its key in one pair of quotes. Returns `None` for any other line, and if an option
 /// or a server may be among those words.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn quote_value(line: &str) -> Option<String> {
     let words = request_words(line);
     let [name, _, first, rest @ ..] = &words[..] else { return None };
@@ -64,7 +63,6 @@ pub fn quote_value(line: &str) -> Option<String> {
 
 /// Corrects `HSET pet kind=cat` and `HSET pet kind = cat`. Only the first equals sign of a field goes, so that a value
 /// keeps its own. Returns `None` unless each field has that form.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn join_fields(line: &str) -> Option<String> {
     let words = request_words(line);
     let mut rest = words.get(2..).filter(|fields| !fields.is_empty())?;

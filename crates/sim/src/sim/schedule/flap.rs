@@ -38,7 +38,6 @@ impl Schedule {
 
 impl Cluster {
     /// Lets a link flap, beginning with a cut.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(in crate::sim) fn start_flapping(&mut self, ends: Ends, rhythm: Rhythm) -> Result<(), Refused> {
         let flap =
             Flapping { rhythm, is_down: true, until: self.now + rhythm.down, started_by: self.current.id };
@@ -48,7 +47,6 @@ impl Cluster {
         })
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(in crate::sim) fn stop_flapping(&mut self, ends: Option<Ends>) -> Result<(), Refused> {
         self.change_schedule(&|schedule, _| {
             if !schedule.flaps(ends) {

@@ -84,7 +84,6 @@ impl Schedule {
 
 impl Cluster {
     /// Starts, replaces or stops random faults.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(in crate::sim) fn set_random_faults(&mut self, options: Option<RandomFaults>) -> Result<(), Refused> {
         self.change_schedule(&|schedule, cluster| {
             if options.is_none() && schedule.random.is_none() {

@@ -115,7 +115,6 @@ impl Schedule {
 
 impl Cluster {
     /// Starts or stops a rolling restart.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(in crate::sim) fn set_rolling_restart(
         &mut self,
         options: Option<RollingRestart>,

@@ -23,7 +23,6 @@ impl Language {
     ///
     /// If this language translates the phrase but not its twin, the result is `None` too. The reader then gets everyday
     /// words in their own language, rather than the paper's words in English.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn twin_of(&self, name: &str) -> Option<&Vec<Part>> {
         let twin = format!("{PREFIX}{name}");
         let is_translated = self.phrases.contains_key(name);

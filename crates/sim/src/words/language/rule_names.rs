@@ -4,7 +4,6 @@ use super::{Slot, TableText};
 use crate::raft::rules::Rule;
 
 /// Returns a rule's name in the current language, in quotation marks.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn name_rule(rule: Rule) -> String {
     let translated = TableText::RuleName(rule).text();
     if translated == rule.id() { format!("“{}”", name_in_english(rule)) } else { translated.into() }

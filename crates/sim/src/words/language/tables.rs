@@ -44,7 +44,6 @@ impl TableText {
 
 /// Returns the translation of the phrase `key`, or else `english`. It serves the tables of `script`, which this module may
 /// not use, and whose texts `english-later.txt` therefore repeats for the translators.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn translate_row(key: &str, english: &'static str) -> &'static str {
     match current::translation().and_then(|language| language.phrases.get(key)).map(Vec::as_slice) {
         Some([Part::Text(text)]) => text,
@@ -53,7 +52,6 @@ pub(crate) fn translate_row(key: &str, english: &'static str) -> &'static str {
 }
 
 impl Language {
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn table_text(&self, text: TableText) -> &str {
         let (key, english) = text.entry();
         match self.phrases.get(&key).map(Vec::as_slice) {

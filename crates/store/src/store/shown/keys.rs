@@ -20,7 +20,6 @@ pub fn key(key: &[u8], room: usize, others: &[Bytes]) -> String {
     isolate(if printed.chars().count() <= room { printed } else { shorten_among(key, room, others) })
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn shorten_among(key: &[u8], room: usize, others: &[Bytes]) -> String {
     let keys = others.iter().map(Vec::as_slice).chain([key]);
     shorten_all(keys, room).remove(key).unwrap_or_default()
@@ -42,7 +41,6 @@ impl<'a> KeyNames<'a> {
     }
 
     /// Prints one of the keys in `room` characters.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn print(&self, key: &[u8], room: usize) -> String {
         let room = room.max(MIN_ROOM);
         let mut by_room = self.by_room.borrow_mut();

@@ -8,7 +8,6 @@ use crate::ui::draw::glyph::message::Form;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the sentence about an activity, and its short form.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe(activity: &Activity) -> (Phrase, Phrase) {
     let millis = |micros: u64| micros.div_ceil(1_000);
     let add_clock = |label: Phrase, own: Option<Micros>| match own {
@@ -53,7 +52,6 @@ pub(crate) fn describe(activity: &Activity) -> (Phrase, Phrase) {
 }
 
 /// Returns the versions of an activity's label, from long to short.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn versions(server: ServerId, activity: &Activity) -> Vec<Vec<Line>> {
     let (long, short) = describe(activity);
     let [long, short] = [long, short].map(|words| words.to_string());

@@ -82,7 +82,6 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
 
 /// Explains why a server refused votes. `yes` is the vote that the server granted, if any. A refusal that only follows
 /// from that vote, or from the server's own candidacy, needs no words.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn refusals(facts: &Facts, mark: &ServerMark, yes: Option<&Ballot>) -> Vec<Remark> {
     let own = facts.tallies.ballots.iter().filter(|it| it.voter == mark.id && facts.tallies.is_notable(it));
     let refusal = |ballot: &Ballot| {
@@ -129,7 +128,6 @@ pub(crate) fn describe_ballot(ballot: &Ballot) -> String {
 
 /// Says which change a server has missed or, during a joint change, whether it is among the old voters, the new voters, or
 /// both. Returns `None` otherwise, because any other change needs only one majority.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
     let [old, .., new] = facts.groups else { return None };
     if !facts.has_two_majorities() {
@@ -146,7 +144,6 @@ fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
 }
 
 /// Says whom a server can't hear because of a one-way cut.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn deafness(links: &[LinkMark], id: ServerId) -> Option<Remark> {
     let sender = |link: &LinkMark| match link.cut {
         (true, false) if link.ends.1 == Party::from(id) => Some(link.ends.0.to_string()),

@@ -19,7 +19,6 @@ const MAX_AVOIDED_MESSAGES: usize = 24;
 const CHECK_INTERVAL_MS: u32 = 100;
 
 /// Places the menu in `area`, and again whenever it gets in the way. Returns the function that ends this.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn keep_placed(
     area: NodeRef,
     menu: NodeRef,

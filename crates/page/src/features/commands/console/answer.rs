@@ -51,7 +51,6 @@ pub(crate) fn describe_watch(watch: &WatchProgress) -> String {
 }
 
 /// Describes a watch's latest changes, oldest first. Earlier ones are only counted.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn list_changes(watch: &WatchProgress) -> Vec<String> {
     let earlier = watch.events.len().saturating_sub(MAX_LISTED_CHANGES);
     let count = (earlier > 0).then(|| phrase!("watch.earlier", n = earlier));

@@ -270,7 +270,6 @@ fn run_command(
 
 /// Prints the line that the user probably meant, or else the parser's error message, and returns it. For an unknown command,
 /// also names the palette item that best matches the text.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn report_mistake(run: &mut Run, role: &Role, cx: &mut Context, text: &str, error: Error) -> String {
     let fault = ErrorSpan { column: error.column, length: error.length };
     let correction =

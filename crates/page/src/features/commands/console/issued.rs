@@ -139,7 +139,6 @@ impl<'a> Listing<'a> {
     }
 
     /// Returns the latest lines, newest first.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn list(self) -> impl Iterator<Item = Listed<'a>> {
         let first = RecordedLine::ending_at(self.recording, self.recording.acts.len());
         let lines = std::iter::successors(first, move |it| {
@@ -170,7 +169,6 @@ impl<'a> Listing<'a> {
     }
 
     /// Returns the commands that a new branch leaves behind: the first waiting ones, and the recorded ones after the playhead.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn copy_later_lines(self, queue: &Queue) -> Vec<LeftCommand> {
         let mut copies = Vec::new();
         for listed in self.list().filter(|it| it.is_later) {

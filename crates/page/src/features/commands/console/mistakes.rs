@@ -132,7 +132,6 @@ fn full_width(line: &str) -> Vec<Correction> {
 }
 
 /// Corrects `CAS lock me nil` to `DELEX lock IFEQ me`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn deletion(line: &str, error: &Error, reason: &str) -> Option<Correction> {
     let before = line.chars().take(error.column - 1);
     let after = line.chars().skip(error.column - 1 + error.length);
@@ -146,7 +145,6 @@ fn deletion(line: &str, error: &Error, reason: &str) -> Option<Correction> {
 }
 
 /// Corrects `crash all` and `start all`, by naming the servers that are up or down.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn all_servers(cluster: &Cluster, verb: &str) -> Option<Correction> {
     let (name, is_up) = match script::parse_line(&format!("{verb} S1")).ok()?? {
         Line::Act(Statement::Kill(_)) => ("kill", true),

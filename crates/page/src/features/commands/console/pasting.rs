@@ -31,7 +31,6 @@ use crate::words::language::{Slot, phrase};
 const MAX_LINE_LETTERS: usize = 32;
 
 /// Runs a text from the command line. If the text is refused, it stays there.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entrance: Entrance) {
     let text = text.trim_end();
     (run.commands.help, run.commands.mistake) = (None, None);

@@ -29,7 +29,6 @@ pub(crate) fn print_operation(operation: &Operation) -> String {
 ///
 /// The text that was `entered` counts only if it means these statements. It doesn't if some of its statements were
 /// refused, or if somebody has edited the run's file or link.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn choose(entered: Option<&str>, statements: &[&Statement]) -> Option<String> {
     match entered.filter(|text| means(text, statements)) {
         Some(text) => Some(text.into()),

@@ -40,7 +40,6 @@ pub fn of(page: &Page) -> Option<Heading> {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe(page: &Page, stops: Option<Stops<Action>>, is_what_if: bool) -> Heading {
     let resume = Action::Story(StoryAction::Resume);
     let mut stops = stops.unwrap_or_else(|| Stops {

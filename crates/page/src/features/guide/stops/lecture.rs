@@ -21,7 +21,6 @@ use crate::words::language::{phrase, scenario_text};
 const OPEN_EDITOR: Action = Action::Page(PageAction::OpenLibrary(LibraryTab::Runs));
 
 /// Returns *Add to lecture* for what is on the screen, or the way to the lecture that has it already.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn offer_to_add(page: &Page) -> Option<Control<Action>> {
     let item =
         items::find_shown(page).filter(|_| page.surface.offers_detours() && page.visitor.locks.is_empty())?;

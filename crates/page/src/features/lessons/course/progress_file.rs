@@ -15,7 +15,6 @@ use crate::model::screen::Screen;
 use crate::words::language::phrase;
 
 /// Merges a backup or a progress file into the visitor's work, or says why the file is refused.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn import(course: &mut Rc<Course>, cx: &mut Context, text: &Result<String, String>) {
     match text.as_deref().map_err(String::clone).and_then(backup::read) {
         // Progress alone needs no room in the storage, so it is taken at once.

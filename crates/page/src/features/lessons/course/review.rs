@@ -53,7 +53,6 @@ pub(crate) fn prepare_review(course: &mut Rc<Course>, cx: &mut Context, file: &s
 }
 
 /// Requests the lessons in which questions were missed, unless they are there or on their way.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn load_missed(course: &mut Rc<Course>, cx: &mut Context) {
     let missed: Vec<String> = course.progress.missed().map(|(lesson, _)| lesson.clone()).collect();
     for lesson in missed {
@@ -66,7 +65,6 @@ pub(crate) fn load_missed(course: &mut Rc<Course>, cx: &mut Context) {
 }
 
 /// Opens a question from the list of missed ones.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_missed(course: &mut Rc<Course>, cx: &mut Context, lesson: &str, step: &str) {
     let is_wanted = |it: &Review| it.lesson.id == lesson && it.lesson.steps[it.step].id == step;
     let Some(Review { lesson, step }) = course.list_missed().into_iter().find(is_wanted) else {
@@ -97,7 +95,6 @@ pub(crate) fn expect(open: &mut LessonState, variant: u32) -> bool {
 }
 
 /// Lets the answer to the open question count, if that is a review which has opened from a bookmark.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn resume(course: &mut Rc<Course>, open: &LessonState) {
     if open.is_review {
         let review = open.lesson.clone().map(|lesson| Review { lesson, step: open.at.step });
@@ -118,7 +115,6 @@ fn record_daily(course: &mut Rc<Course>, cx: &mut Context) {
 }
 
 /// Records today's challenge if it is known by now, and opens it if it was asked for.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_daily_if_wanted(course: &mut Rc<Course>, cx: &mut Context) {
     record_daily(course, cx);
     let daily = course.daily_challenge().filter(|_| cx.visit.is_waiting_for(LateWork::DailyChallenge));

@@ -15,7 +15,6 @@ use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;
 
 /// Returns the effect that reads the student from the storage, where another tab may have corrected them.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn load(course: &Course, random: u64) -> Effect {
     let known = course.student.as_deref().cloned();
     let fallback = known.unwrap_or(Student { browser_mark: random, identities: BTreeMap::new() });
@@ -23,18 +22,15 @@ pub(crate) fn load(course: &Course, random: u64) -> Effect {
 }
 
 /// Like [`load`]; `None` unless a homework's page has needed the student before.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn reload(course: &Course) -> Option<Effect> {
     Some(load(course, course.student.as_ref()?.browser_mark))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn receive(course: &mut Rc<Course>, student: Student) {
     Rc::make_mut(course).student = Some(Rc::new(student));
 }
 
 /// Goes on with the progress of the student whom this or another tab has chosen.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn switch(course: &mut Rc<Course>, cx: &mut Context, id: StudentId, progress: &str) {
     let Course { progress, review_state, .. } = Course::new(progress);
     let course = Rc::make_mut(course);
@@ -51,7 +47,6 @@ pub(crate) fn switch(course: &mut Rc<Course>, cx: &mut Context, id: StudentId, p
 }
 
 /// Applies an action to this homework, which is `None` outside lessons and challenges.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(
     course: &mut Rc<Course>,
     cx: &mut Context,

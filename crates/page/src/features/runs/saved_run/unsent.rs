@@ -14,7 +14,6 @@ use crate::words::language::phrase;
 pub(super) const PREFIX: &str = "# Not sent: branch ";
 
 /// Lets the commands of a bookmark wait in the branch `id`. Ignores damaged lines.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn restore(run: &mut SavedRun, id: u32, lines: &[String]) {
     if lines.is_empty() {
         return;
@@ -37,7 +36,6 @@ pub fn restore(run: &mut SavedRun, id: u32, lines: &[String]) {
 }
 
 /// Says which commands a saved run lacks; `None` if it lacks none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe(run: &SavedRun) -> Option<String> {
     let lacking: Vec<_> = run.comments.lines().filter_map(read).collect();
     let count = lacking.iter().fold(0, |sum: usize, (_, count, _)| sum.saturating_add(*count));

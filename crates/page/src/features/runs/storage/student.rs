@@ -36,7 +36,6 @@ fn load_identities(storage: &dyn Storage, student: StudentId) -> Identities {
 }
 
 /// Returns a stored student. `fallback` has what counts if the storage has nothing, as when it is blocked.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn load(storage: &dyn Storage, id: StudentId, fallback: &Student) -> Student {
     let mut student = fallback.clone();
     match storage.get(MARK_KEY).and_then(|text| text.parse().ok()) {
@@ -48,7 +47,6 @@ pub fn load(storage: &dyn Storage, id: StudentId, fallback: &Student) -> Student
 }
 
 /// Returns `false` if the storage has refused the identity.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn save_identity(storage: &dyn Storage, student: StudentId, label: &str, identity: &str) -> bool {
     let key = key_of(student, &format!("{IDENTITY_PREFIX}{label}"));
     let is_saved = storage.set(&key, identity);
@@ -101,7 +99,6 @@ impl SavedWork<'_> {
     }
 
     /// Returns the work of each student but the current one, unless they have none.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn load_others(&self) -> Vec<(StudentId, StudentWork)> {
         let current = load_current(self.storage);
         let others = self.list_student_ids().into_iter().filter(|id| *id != current);
@@ -116,7 +113,6 @@ impl SavedWork<'_> {
         Students { current, progress: self.load_progress(current).write(), others }
     }
 
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn describe_others(&self) -> Vec<OtherStudent> {
         let describe = |(id, work): (StudentId, StudentWork)| OtherStudent {
             id,
@@ -133,7 +129,6 @@ impl SavedWork<'_> {
     }
 
     /// Makes a student current, or with `None` a new one. Returns `false` if the storage refuses.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn switch_student(&self, student: Option<StudentId>) -> bool {
         self.storage.ask_to_persist();
         student
@@ -152,7 +147,6 @@ impl SavedWork<'_> {
 
     /// Merges each student of a backup into the same student here, or else adds them. Two students never become one.
     /// Returns `None` if the storage refuses a student.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn merge_students(&mut self, students: &[StudentWork]) -> Option<()> {
         let current = load_current(self.storage);
         self.storage.set(CURRENT_KEY, &current.to_string()).then_some(())?;

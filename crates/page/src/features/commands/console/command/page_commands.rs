@@ -176,7 +176,6 @@ pub(crate) fn is_page_topic(topic: &str) -> bool {
 }
 
 /// Returns the text of `help page`.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe_page() -> String {
     let rows = [
         ("clear", phrase!("help.page.clear")),

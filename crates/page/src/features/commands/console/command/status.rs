@@ -21,7 +21,6 @@ pub(super) fn is_question(text: &str) -> bool {
 }
 
 /// Returns the answer, and opens the transcript, because the field has no room for a table.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn answer(timeline: &Timeline, role: &Role, cx: &mut Context) -> CommandReply {
     if role.is_asking() {
         return CommandReply::Remark(phrase!("inside.all.hidden").to_string());
