@@ -29,7 +29,7 @@ jobs:
       CARGO_TERM_COLOR: always
       HOME: /root # GitHub's default has none of the files that rustup and Chromium need
     steps:
-      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       # The container runs as root in a folder of the runner's user, and git refuses to work in another user's folder.
@@ -39,7 +39,7 @@ jobs:
           node-version: 26
           package-manager-cache: false
       # Caches the compiled dependencies and tools until a lock file changes.
-      - uses: actions/cache@cdf6c1fa76f9f475f3d7449005a359c84ca0f306 # v5.0.3
+      - uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: |
             /usr/local/cargo/bin
@@ -57,16 +57,16 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/cache@cdf6c1fa76f9f475f3d7449005a359c84ca0f306 # v5.0.3
+      - uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: |
             ~/.cargo/bin/cargo-deny
             ~/.cargo/registry
-          key: deny-0.20.2
-      - run: command -v cargo-deny || cargo install --locked cargo-deny@0.20.2
+          key: deny-0.22.3
+      - run: command -v cargo-deny || cargo install --locked cargo-deny@0.22.3
       - run: for manifest in Cargo.toml benches/Cargo.toml fuzz/Cargo.toml; do cargo deny --manifest-path "$manifest" check licenses bans sources; done
       # A new advisory is reported, but doesn't block a change.
       - run: for manifest in Cargo.toml benches/Cargo.toml fuzz/Cargo.toml; do cargo deny --manifest-path "$manifest" check advisories; done
