@@ -1,7 +1,7 @@
 //! Validates a course by running it. Every script must pass, exactly the answers marked as right must come true, and
 //! each goal must hold after its solution but not before.
 //!
-//! *What is checked* in `docs/lessons.md` lists the warnings, and how each weakness is found.
+//! *What is checked* in `docs/lessons.md` lists the warnings. Each module below explains how it finds its weakness.
 
 mod attempts;
 mod guessing;

@@ -16,7 +16,21 @@
 //! at 1500ms
 //! ```
 //!
-//! A link has its own first line and version in place of the first and the third line. `docs/formats.md` describes each line.
+//! | line | contents |
+//! |---|---|
+//! | first | The moment that the page showed, with `after 3 events` if only three events of that microsecond were played. Then the speed, from 0 (slowest) to 5 (real time), and the number of statements, by which a truncated file is recognised |
+//! | `# Core` | The [`Origin`] |
+//! | `# Format` | Missing in format 1. A format above the current one is refused |
+//! | `# Waiting in branch` | See `saved/waiting.rs` |
+//! | `# Branch`, `#\|`, `# What if` | See `saved/branches.rs` |
+//! | `# No stop after` | A hash of the last statement. While the run ends with that statement, it gets no stop that shows how it ends |
+//! | `# Modified Raft` | The rules that were switched off |
+//! | after a statement | How it was entered; see `saved/lines.rs` |
+//!
+//! A run with an unreadable branch or waiting command is refused, because saving the run again would drop that part.
+//!
+//! A link has its own first line and version in place of the first and the third line. It also leaves out `# Modified Raft`
+//! and unknown comments.
 
 mod branches;
 pub(super) mod lines;

@@ -45,7 +45,8 @@ fn saved(words: &mut Cursor) -> Result<Line, Error> {
     })
 }
 
-/// `real timer S1 280us ? write 906us`
+/// `real timer S1 280us ? write 906us`: S1's first message took 280 µs, its second isn't known to have arrived, and its
+/// write took 906 µs.
 fn real(words: &mut Cursor) -> Result<Line, Error> {
     let kind = words.next(KINDS)?;
     let event = match kind.unquoted_text().unwrap_or_default().to_ascii_lowercase().as_str() {

@@ -1,6 +1,7 @@
 //! A lecture that travels in a link or a file: `#playlist=…` holds its items, their runs and its wording.
 //!
 //! The packed document is JSON, which `docs/formats.md` describes. A file holds the whole link, so both open in the same way.
+//! An item with an unknown field or address is kept, but skipped. `paper_words` is `null` if no wording was chosen.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,7 +6,8 @@
 //! ```
 //!
 //! A solved item is the checksum of its name, so that the longest homework fits. Each word is read by itself, and one that
-//! can't be read loses only its own part.
+//! can't be read loses only its own part. The steps are percent-encoded, and take at most 1,000 characters together. A
+//! hand-in that is too long keeps only its shortest codes, and its mark is the checksum of the student's id.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 

@@ -32,7 +32,7 @@ pub struct Options {
 /// The sender's view of the run. `None` leaves a field at its default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// Start and length of the visible part of the timeline, in microseconds.
+    /// Start and length of the visible part of the timeline, in microseconds. Only older links have it, and the page ignores it.
     pub seen: Option<(u64, u64)>,
     /// The slow-motion factor.
     pub slowed: Option<u32>,

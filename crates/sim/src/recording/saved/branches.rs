@@ -8,6 +8,10 @@
 //! # Branch 1 from 0 at 1862000 us, open: kill S1
 //! # What if: branch 1
 //! ```
+//!
+//! A header has the branch's number and, after the colon, its name. `left at` gives the moment that the page last showed in
+//! the branch, and `of` the branch's end. `from 0 at` gives its parent and the moment of the fork. The `#|` lines are the
+//! branch's script. A "what if" without a caption of its own makes the run open at the parent.
 
 use std::collections::BTreeSet;
 

@@ -5,6 +5,9 @@
 //! at 862ms/0 kill S4 # typed waited=12ms text="crash s4, s5"
 //! at 862ms/1 kill S5 # typed continues
 //! ```
+//!
+//! The first word is `typed`, `pressed`, `page` or `script`. `turn=2/7` says that the line joined the queue as number 7,
+//! after two statements of that microsecond.
 
 use crate::recording::{CommandLine, Timed};
 

@@ -1,7 +1,8 @@
 //! Random faults: one crash or split after another, with a calm period after each.
 //!
 //! The times and the victims depend only on the seed and on the user's statements, and never on settings, leaders or
-//! messages. So two runs that are compared meet the same faults.
+//! messages. So two runs that are compared meet the same faults. A fault, and the calm after it, each last a quarter to
+//! three quarters of `every`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,8 @@
 //! The format of the file that holds runs, lecture and progress. `docs/formats.md` describes it.
+//!
+//! Opening a backup overwrites nothing. A run is skipped if the browser has the same run under that name, and gets a number
+//! if a different run has the name. Missing lecture items are appended. Progress is merged: the browser's first answers
+//! stay, and so do the result code with fewer actions, the topic with more answers and the rule's draft with more edits.
 
 use crate::features::lecture::state::NamedRun;
 use crate::features::lessons::progress::Progress;
