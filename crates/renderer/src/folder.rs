@@ -1,9 +1,9 @@
 //! Reads a folder of lessons from disk.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 
+use super::disk::{Disk, OwnDisk};
 use super::render::MANIFEST_FILE;
 use crate::lesson::course::Files;
 use crate::lesson::languages::FOLDER;
@@ -15,6 +15,8 @@ use crate::text_file;
 const MAX_FILE_BYTES: usize = 1 << 20;
 /// The maximum nesting of folders.
 const MAX_DEPTH: usize = 4;
+/// The extensions of lessons and of their scripts.
+const TEXTS: &[&str] = &["md", "raft"];
 /// The folder of a course that has its challenges.
 const CHALLENGES: &str = "challenges";
 
@@ -24,46 +26,53 @@ const CHALLENGES: &str = "challenges";
 /// If one of them cannot be read.
 pub fn read(folder: &Path) -> Result<Files, String> {
     let mut files = Files::new();
-    collect_files(folder, "", MAX_DEPTH, &["md", "raft"], &mut files)?;
+    collect_files(&OwnDisk, folder, "", MAX_DEPTH, TEXTS, &mut files)?;
     Ok(files)
 }
 
 /// Like [`read`], with the translations.
-pub fn read_with_languages(folder: &Path) -> Result<Files, String> {
-    let (mut files, languages) = (read(folder)?, folder.join(FOLDER));
-    if languages.is_dir() {
-        collect_files(&languages, &format!("{FOLDER}/"), MAX_DEPTH, &["txt"], &mut files)?;
+pub fn read_with_languages(disk: &dyn Disk, folder: &Path) -> Result<Files, String> {
+    let mut files = Files::new();
+    collect_files(disk, folder, "", MAX_DEPTH, TEXTS, &mut files)?;
+    let languages = folder.join(FOLDER);
+    if disk.is_folder(&languages) {
+        collect_files(disk, &languages, &format!("{FOLDER}/"), MAX_DEPTH, &["txt"], &mut files)?;
     }
     Ok(files)
 }
 
 fn collect_files(
+    disk: &dyn Disk,
     folder: &Path,
     prefix: &str,
     depth: usize,
     ends: &[&str],
     files: &mut Files,
 ) -> Result<(), String> {
-    let failed = |why: String| format!("{}: {why}", escaped(&folder.display().to_string()));
-    let entries = fs::read_dir(folder).map_err(|error| failed(format!("cannot be read: {error}")))?;
-    for entry in entries {
-        let entry = entry.map_err(|error| failed(format!("cannot be read: {error}")))?;
-        let path = entry.path();
-        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-        // A build in the course's folder has copies of the glossary and the misconceptions.
-        let is_build = || path.join(MANIFEST_FILE).is_file() && path.join("index.json").is_file();
-        if path.is_dir() && depth > 0 && !is_build() {
-            collect_files(&path, &format!("{name}/"), depth - 1, ends, files)?;
+    for path in disk.list(folder).map_err(|why| describe_failure(folder, &why))? {
+        let name = format!("{prefix}{}", path.file_name().unwrap_or_default().to_string_lossy());
+        if disk.is_folder(&path) && depth > 0 && !is_build(disk, &path) {
+            collect_files(disk, &path, &format!("{name}/"), depth - 1, ends, files)?;
         } else if path.extension().is_some_and(|end| ends.iter().any(|known| end == *known)) {
-            files.insert(name, read_file(&path)?);
+            files.insert(name, read_file(disk, &path)?);
         }
     }
     Ok(())
 }
 
-fn read_file(path: &Path) -> Result<String, String> {
-    text_file::read_text(path, MAX_FILE_BYTES)
-        .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))
+/// Returns whether a folder holds rendered lessons. Those have copies of the glossary and the misconceptions.
+fn is_build(disk: &dyn Disk, folder: &Path) -> bool {
+    let paths = disk.list(folder).unwrap_or_default();
+    [MANIFEST_FILE, "index.json"].iter().all(|name| paths.contains(&folder.join(name)))
+}
+
+fn read_file(disk: &dyn Disk, path: &Path) -> Result<String, String> {
+    let text = disk.read(path, MAX_FILE_BYTES).and_then(|bytes| text_file::to_text(bytes, MAX_FILE_BYTES));
+    text.map_err(|why| describe_failure(path, &why))
+}
+
+fn describe_failure(path: &Path, why: &str) -> String {
+    format!("{}: {why}", escaped(&path.display().to_string()))
 }
 
 /// Reads a folder of lessons, the folder of one lesson, or the text of one lesson or challenge, as a course. Returns `None`
@@ -75,7 +84,7 @@ pub fn read_lessons(path: &Path) -> Option<Result<Files, String>> {
     if path.is_dir() {
         return Some(read_folder_of_lessons(path, &name, parent));
     }
-    let text = match name.ends_with(".md").then(|| read_file(path))? {
+    let text = match name.ends_with(".md").then(|| read_file(&OwnDisk, path))? {
         Ok(text) => text,
         Err(why) => return Some(Err(why)),
     };
@@ -103,7 +112,7 @@ fn read_folder_of_lessons(path: &Path, name: &str, parent: &Path) -> Result<File
         Ok(files)
     } else {
         let expected = "expected a folder with lesson.md, NAME/lesson.md or challenges/NAME.md in it";
-        Err(format!("{}: {expected}", escaped(&path.display().to_string())))
+        Err(describe_failure(path, expected))
     }
 }
 
@@ -131,7 +140,7 @@ fn read_challenges(course: &Path) -> Result<Files, String> {
     let mut files = Files::new();
     let folder = course.join(CHALLENGES);
     if folder.is_dir() {
-        collect_files(&folder, &format!("{CHALLENGES}/"), MAX_DEPTH, &["md", "raft"], &mut files)?;
+        collect_files(&OwnDisk, &folder, &format!("{CHALLENGES}/"), MAX_DEPTH, TEXTS, &mut files)?;
     }
     Ok(files)
 }

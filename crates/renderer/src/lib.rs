@@ -9,6 +9,7 @@ use raftarium_course::lesson;
 use raftarium_narration::diagram;
 use raftarium_sim::{recording, script, sim, words};
 
+pub mod disk;
 pub mod fallback;
 pub mod folder;
 pub mod hosting;

@@ -3,50 +3,62 @@
 //!
 //! Both accept a word or misconception that no lesson uses, so that a fork can shorten the course.
 
-use std::fs;
+#[cfg(target_arch = "wasm32")]
+mod in_node;
+
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use raftarium_course::lesson::course::{Course, Files};
 use raftarium_course::lesson::{self, Fault, languages};
+use raftarium_renderer::disk::Disk;
 use raftarium_renderer::{fallback, folder, render};
 
+#[cfg(not(target_arch = "wasm32"))]
 fn main() -> ExitCode {
     let arguments: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
-    let outcome = match &arguments[..] {
-        [flag, folder] if flag.as_os_str() == "--check" => check(folder),
-        [folder, out] => build(folder, out),
+    run(&raftarium_renderer::disk::OwnDisk, &arguments, |why| eprintln!("{why}"))
+}
+
+#[cfg(target_arch = "wasm32")]
+fn main() -> ExitCode {
+    run(&in_node::NodeDisk, &in_node::start(), in_node::report)
+}
+
+fn run(disk: &dyn Disk, arguments: &[PathBuf], report: fn(&str)) -> ExitCode {
+    let outcome = match arguments {
+        [flag, folder] if flag.as_os_str() == "--check" => check(disk, folder),
+        [folder, out] => build(disk, folder, out),
         _ => Err("Usage: lessons DIR OUT, or lessons --check DIR".into()),
     };
     if let Err(why) = outcome {
-        eprintln!("{why}");
+        report(&why);
         return ExitCode::FAILURE;
     }
     ExitCode::SUCCESS
 }
 
 /// Plays all lessons and challenges in `folder`. A text that isn't translated, or whose English has changed, is no fault.
-fn check(folder: &Path) -> Result<(), String> {
-    let (course, _) = read_course(folder)?;
+fn check(disk: &dyn Disk, folder: &Path) -> Result<(), String> {
+    let (course, _) = read_course(disk, folder)?;
     refuse_faults(folder, lesson::check::check(&course))?;
     println!("{} lessons, {} challenges, 0 faults", course.lessons.len(), course.challenges.len());
     Ok(())
 }
 
 /// Renders the lessons in `folder` into `out`, which belongs to the page's build. If the texts have faults, it writes nothing.
-fn build(folder: &Path, out: &Path) -> Result<(), String> {
-    let (course, files) = read_course(folder)?;
+fn build(disk: &dyn Disk, folder: &Path, out: &Path) -> Result<(), String> {
+    let (course, files) = read_course(disk, folder)?;
     for (name, text) in render::render(&course, &files) {
         let path = out.join(name);
-        let written = fs::create_dir_all(path.parent().unwrap_or(out)).and_then(|()| fs::write(&path, text));
-        written.map_err(|error| format!("{}: cannot be written: {error}", path.display()))?;
+        disk.write(&path, &text).map_err(|why| format!("{}: {why}", path.display()))?;
     }
     Ok(())
 }
 
 /// Reads a course and its translations, without running any script.
-fn read_course(folder: &Path) -> Result<(Course, Files), String> {
-    let files = folder::read_with_languages(folder)?;
+fn read_course(disk: &dyn Disk, folder: &Path) -> Result<(Course, Files), String> {
+    let files = folder::read_with_languages(disk, folder)?;
     let (course, mut faults) = Course::read(&files, &fallback::lists());
     faults.retain(|fault| !fault.is_unused_entry());
     for translation in languages::read(&course, &files) {

@@ -11,7 +11,12 @@ use crate::script::plain_text::accept_decoded;
 /// # Errors
 /// If the file cannot be read, is larger than `max_bytes`, or is neither UTF-8 nor UTF-16 with a byte order mark.
 pub fn read_text(path: &Path, max_bytes: usize) -> Result<String, String> {
-    let (text, is_damaged) = decode(&read_bytes(path, max_bytes)?);
+    to_text(read_beyond(path, max_bytes)?, max_bytes)
+}
+
+/// Returns the text of a file, or the error of [`read_text`].
+pub(crate) fn to_text(bytes: Vec<u8>, max_bytes: usize) -> Result<String, String> {
+    let (text, is_damaged) = decode(&refuse_large(bytes, max_bytes)?);
     accept_decoded(&text, is_damaged).map_err(|why| why.to_string())
 }
 
@@ -23,7 +28,10 @@ pub fn decode(bytes: &[u8]) -> (String, bool) {
 
 /// Reads a file; `-` is the standard input.
 pub fn read_bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
-    let bytes = read_beyond(path, max_bytes)?;
+    refuse_large(read_beyond(path, max_bytes)?, max_bytes)
+}
+
+fn refuse_large(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, String> {
     if bytes.len() > max_bytes {
         return Err(format!("has more than {} MiB", max_bytes >> 20));
     }

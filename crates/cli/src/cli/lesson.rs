@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
+use raftarium_renderer::disk::OwnDisk;
 use raftarium_renderer::{fallback, folder, hosting};
 
 use super::destination::{Destination, write_all};
@@ -126,7 +127,8 @@ pub fn lesson(arguments: &Lesson) -> ExitCode {
     let (Lesson::Check { folder: given }
     | Lesson::Build { folder: given, .. }
     | Lesson::Translate { folder: given, .. }) = arguments;
-    let read = folder::read_with_languages(given).and_then(|files| nest_single_lesson(given, files));
+    let read =
+        folder::read_with_languages(&OwnDisk, given).and_then(|files| nest_single_lesson(given, files));
     let (folder, files) = match read {
         Ok(course) => course,
         Err(why) => {
