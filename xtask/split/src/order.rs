@@ -2,7 +2,7 @@
 //! twelfth.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeSet, HashMap, VecDeque};
+use std::collections::VecDeque;
 
 /// Length of the byte sequences ("words") that are compared.
 const WORD_BYTES: usize = 6;
@@ -19,13 +19,15 @@ pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
     // How often each word occurs in the window, and the weight of each body's words that are in it.
     let (mut near, mut found) = (vec![0; holders.len()], vec![0; bodies.len()]);
     let (mut before, mut length) = (VecDeque::new(), 0);
-    let mut left: BTreeSet<usize> = (0..bodies.len()).collect();
+    let mut left: Vec<usize> = (0..bodies.len()).collect();
     let mut order = Vec::new();
     let share = |found: usize, body: usize| found * 1_000 / (bodies[body].len() + LENGTH_BIAS);
     // A rare word counts more, because it has fewer other chances to be matched.
     let weight = |word: usize| 1_000 / holders[word].len();
-    while let Some(&next) = left.iter().max_by_key(|&&body| (share(found[body], body), Reverse(body))) {
-        left.remove(&next);
+    while let Some(slot) =
+        (0..left.len()).max_by_key(|&slot| (share(found[left[slot]], left[slot]), Reverse(slot)))
+    {
+        let next = left.remove(slot);
         order.push(next);
         before.push_back(next);
         length += bodies[next].len();
@@ -51,23 +53,21 @@ pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
 
 /// Returns the word ids of each body, and the bodies that contain each word. Common and unique words are left out.
 fn index_words(bodies: &[&[u8]]) -> (Vec<Vec<usize>>, Vec<Vec<usize>>) {
-    let mut numbers = HashMap::new();
-    let mut holders: Vec<Vec<usize>> = Vec::new();
-    let mut words = Vec::new();
+    let mut occurrences: Vec<(u64, usize)> = Vec::new();
     for (index, body) in bodies.iter().enumerate() {
-        let own: BTreeSet<&[u8]> = body.windows(WORD_BYTES).collect();
-        let number = |word| {
-            let number = *numbers.entry(word).or_insert(holders.len());
-            if number == holders.len() {
-                holders.push(Vec::new());
-            }
-            holders[number].push(index);
-            number
-        };
-        words.push(own.into_iter().map(number).collect::<Vec<usize>>());
+        for word in body.windows(WORD_BYTES) {
+            occurrences.push((word.iter().fold(0, |number, byte| number << 8 | u64::from(*byte)), index));
+        }
     }
-    for own in &mut words {
-        own.retain(|&word| (2..=MAX_WORD_FREQUENCY).contains(&holders[word].len()));
+    occurrences.sort_unstable();
+    occurrences.dedup();
+    let mut words = vec![Vec::new(); bodies.len()];
+    let mut holders: Vec<Vec<usize>> = Vec::new();
+    for same in occurrences.chunk_by(|one, other| one.0 == other.0) {
+        if (2..=MAX_WORD_FREQUENCY).contains(&same.len()) {
+            same.iter().for_each(|&(_, body)| words[body].push(holders.len()));
+            holders.push(same.iter().map(|&(_, body)| body).collect());
+        }
     }
     (words, holders)
 }

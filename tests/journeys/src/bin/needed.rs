@@ -7,6 +7,8 @@
 //! how busy the machine is.
 
 use std::collections::BTreeSet;
+use std::sync::mpsc;
+use std::thread;
 
 use journeys::{Page, SCREENS, Screen, THEMES, long_journey};
 use serde_json::json;
@@ -38,6 +40,10 @@ const SIMULATE_SPLIT_MODULE: &str =
     document.addEventListener('readystatechange', () => {
         if (!location.search) document.documentElement.dataset.begins = '';
     }, { once: true });";
+
+/// Saves the browser from painting the frames. Their layout and their events stay the same.
+const PAINT_NOTHING: &str = "document.adoptedStyleSheets = [new CSSStyleSheet()];
+    document.adoptedStyleSheets[0].replaceSync('html { opacity: 0 }');";
 
 /// Withholds the second part, so that the cluster animates but waits for its first event.
 const WITHHOLD_SECOND_PART: &str =
@@ -126,32 +132,39 @@ const REST_POINTER: &str = "new MutationObserver(() => document.querySelectorAll
 
 fn main() {
     let file = std::env::args().nth(1).expect("a file to write into");
-    long_journey("what the page needs", async move |page: Page| {
-        let unasked = json!({ "source": SIMULATE_SPLIT_MODULE });
-        page.devtools("Page.addScriptToEvaluateOnNewDocument", unasked).await;
-        let begin = collect_coverage(&page, Visit::Startup).await;
-        let mut soon: BTreeSet<u32> =
-            begin.union(&collect_coverage(&page, Visit::Election).await).copied().collect();
-        for screen in &SCREENS {
-            // The first server wins the election, and the second follows it.
-            for rests in [0, 1] {
-                soon.extend(visit(&page, screen, Visit::Pointing { rests }, 0).await);
-            }
-        }
-        for screen in &SCREENS {
-            for (delay, slowdown) in REAL_DEVICES {
-                page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowdown })).await;
-                soon.extend(visit_in_real_time(&page, screen, delay).await);
-            }
-        }
-        println!("{} functions with the visits in real time", soon.len());
-        let line = |ran: BTreeSet<u32>| ran.iter().map(u32::to_string).collect::<Vec<_>>().join(" ") + "\n";
-        std::fs::write(&file, line(begin) + &line(soon)).expect("the file can be written");
+    // A browser keeps only one core busy, so two share the visits about evenly.
+    let elections = thread::spawn(|| {
+        in_browser(|page| async move { visit_until_nothing_is_new(&page, Visit::Election).await })
     });
+    let (begin, mut soon) = in_browser(|page| async move {
+        let mut begin = visit_until_nothing_is_new(&page, Visit::Startup).await;
+        begin.extend(visit_in_other_windows(&page, Visit::Startup).await);
+        (begin, visit_in_other_ways(&page).await)
+    });
+    soon.extend(elections.join().expect("the visits succeed"));
+    soon.extend(&begin);
+    println!("{} functions at the start, and {} until soon after", begin.len(), soon.len());
+    let line = |ran: BTreeSet<u32>| ran.iter().map(u32::to_string).collect::<Vec<_>>().join(" ") + "\n";
+    std::fs::write(&file, line(begin) + &line(soon)).expect("the file can be written");
 }
 
-/// Collects coverage over repeated visits until it stops growing, and then in each of the other windows.
-async fn collect_coverage(page: &Page, kind: Visit) -> BTreeSet<u32> {
+/// Starts a browser, makes visits in it, and returns what they have found.
+fn in_browser<Found, Visits>(visits: fn(Page) -> Visits) -> Found
+where
+    Found: Send + 'static,
+    Visits: Future<Output = Found> + Send + 'static,
+{
+    let (sender, found) = mpsc::channel();
+    long_journey("what the page needs", async move |page: Page| {
+        let unasked = json!({ "source": format!("{SIMULATE_SPLIT_MODULE} {PAINT_NOTHING}") });
+        page.devtools("Page.addScriptToEvaluateOnNewDocument", unasked).await;
+        let _ = sender.send(visits(page).await);
+    });
+    found.recv().expect("the visits have ended")
+}
+
+/// Collects coverage over repeated visits until it stops growing.
+async fn visit_until_nothing_is_new(page: &Page, kind: Visit) -> BTreeSet<u32> {
     let mut needed = BTreeSet::new();
     let (mut quiet, mut visits) = (0, 0);
     while (quiet < MAX_VISITS_WITHOUT_GAIN || visits < MIN_VISITS) && visits < MAX_VISITS {
@@ -161,11 +174,33 @@ async fn collect_coverage(page: &Page, kind: Visit) -> BTreeSet<u32> {
         visits += 1;
     }
     println!("{} functions; {visits} visits, the last {quiet} of which showed nothing new", needed.len());
+    needed
+}
+
+async fn visit_in_other_windows(page: &Page, kind: Visit) -> BTreeSet<u32> {
+    let mut needed = BTreeSet::new();
     for (size, phone) in OTHER_WINDOWS {
         let screen = Screen { name: "another window", size, phone, presenter_view: false };
         needed.extend(visit(page, &screen, kind, 0).await);
     }
-    println!("{} functions with the other windows", needed.len());
+    needed
+}
+
+/// Watches the first election in the other windows, with a resting pointer, and on the real clock.
+async fn visit_in_other_ways(page: &Page) -> BTreeSet<u32> {
+    let mut needed = visit_in_other_windows(page, Visit::Election).await;
+    for screen in &SCREENS {
+        // The first server wins the election, and the second follows it.
+        for rests in [0, 1] {
+            needed.extend(visit(page, screen, Visit::Pointing { rests }, 0).await);
+        }
+    }
+    for screen in &SCREENS {
+        for (delay, slowdown) in REAL_DEVICES {
+            page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowdown })).await;
+            needed.extend(visit_in_real_time(page, screen, delay).await);
+        }
+    }
     needed
 }
 
