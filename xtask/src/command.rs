@@ -37,6 +37,10 @@ pub fn command(program: impl AsRef<Path>) -> Command {
 pub fn cargo(arguments: &[&str]) -> Command {
     let mut cargo = command(env::var("CARGO").unwrap_or_else(|_| "cargo".into()));
     cargo.args(arguments);
+    // With huge pages for its allocator, jemalloc, the compiler is about 7 % faster.
+    if cfg!(target_os = "linux") && env::var_os("MALLOC_CONF").is_none() {
+        cargo.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     cargo
 }
 

@@ -115,7 +115,7 @@ fn run_task(words: &[&str]) -> Outcome {
         ["build"] => page::build(Profile::Dev),
         ["build", "--release"] => page::build(Profile::Release),
         ["build", "--release", "--dist", folder] => page::publish_into(&root().join(folder)),
-        ["build-for-tests"] => page::build_release(&root().join(journeys::RELEASE_FOLDER), &[]),
+        ["build-for-tests"] => page::build_release_into(&root().join(journeys::RELEASE_FOLDER)),
         ["long-runs"] => long_runs::test(),
         ["long-runs", "--part"] => long_runs::test_part(),
         ["wasm"] => test::test_wasm(&Browser::find_for_tests()?),

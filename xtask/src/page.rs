@@ -4,21 +4,30 @@ use std::env;
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::process::Command;
+use std::thread;
 use std::time::SystemTime;
 
 use xtask::copied_files;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, cargo, command, executable_name, root, run};
-use crate::finish;
+use crate::command::{built_program, cargo, command, executable_name, find, root, run};
+use crate::job::Job;
 use crate::tools::{self, Profile};
+use crate::{finish, pins};
 
 /// Makes the page's version name its commit.
 pub(crate) const RELEASE_VARIABLES: &[(&str, &str)] = &[("RAFTARIUM_RELEASE", "1")];
 
 /// How long the first rendering of the lessons takes.
-pub(crate) const LESSONS_TIME: &str = "about a minute the first time, on two slow cores";
+pub(crate) const LESSONS_TIME: &str = "a few seconds, or without Node.js a minute, on two slow cores";
+
+/// The profiles of the development page and of the release, as `index.html` names them.
+const PAGE_PROFILE: &str = "page";
+const RELEASE_PROFILE: &str = "web";
+
+/// The page's programs, as `index.html` names them.
+const PROGRAMS: [&str; 2] = ["app", "message_log"];
 
 const TOOLS_PROFILE: &str = "tools";
 
@@ -30,7 +39,7 @@ const RENDERED_STAMP: &str = "target/lessons.stamp";
 /// The folder that the renderer reads when it runs.
 const LESSONS_FOLDER: &str = "lessons";
 
-/// The English phrases. The renderer has them compiled in, for the plain pages and to check translations.
+/// The English phrases. The renderer needs them for the plain pages, and to check translations.
 const PHRASES_FOLDER: &str = "crates/sim/src/words/languages";
 
 /// When the lessons are rendered again.
@@ -40,6 +49,39 @@ enum Renewal {
     IfChanged,
     /// For a page that is being served. A changed label alone doesn't count, because it would compile the renderer.
     IfMoreThanLabelsChanged,
+}
+
+/// The two builds of the lessons' renderer. They write the same files.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Renderer {
+    Native,
+    /// WebAssembly that Node.js runs. It shares its crates with the development page, which saves compiling them again.
+    InNode,
+}
+
+impl Renderer {
+    fn for_development() -> Renderer {
+        if find("node").is_some() { Renderer::InNode } else { Renderer::Native }
+    }
+
+    /// Returns the folder into which cargo compiles it.
+    fn folder(self) -> PathBuf {
+        match self {
+            Renderer::Native => xtask::target_folder().join(TOOLS_PROFILE),
+            Renderer::InNode => xtask::wasm_folder(PAGE_PROFILE),
+        }
+    }
+
+    /// Compiles the renderer, and creates a command that runs it.
+    fn build(self) -> Outcome<Command> {
+        if self == Renderer::Native {
+            return build_tool("lessons");
+        }
+        run(compile_programs(PAGE_PROFILE, &["lessons"]).arg("--quiet"))?;
+        let mut node = command("node");
+        node.arg("crates/renderer/src/in_node.mjs").arg(self.folder().join("lessons.wasm"));
+        Ok(node)
+    }
 }
 
 /// Says how long the first build takes. `benches/README.md` has the measurements.
@@ -58,8 +100,36 @@ pub fn build(profile: Profile) -> Outcome {
     }
     tools::add_target()?;
     println!("xtask: Building the page into dist/ ({})", first_build_time(profile));
+    compile_with_builder(|mut compile| run(&mut compile))?;
     run(build_tool("page")?.args(["make", "--to"]).arg(&dist))?;
     render_lessons_into(&dist, Renewal::IfChanged)
+}
+
+/// Compiles the development page and its builder at once, because the page's crates often leave a core idle. The builder
+/// then finds its compiling done. `run_cargo` runs the page's command.
+pub(crate) fn compile_with_builder(run_cargo: impl FnOnce(Command) -> Outcome) -> Outcome {
+    let mut programs = PROGRAMS.to_vec();
+    if Renderer::for_development() == Renderer::InNode {
+        programs.push("lessons");
+    }
+    let builder = compile_in_background(compile_tool("page"), "target/builder.log")?;
+    let page = run_cargo(compile_programs(PAGE_PROFILE, &programs));
+    builder.watch().outcome().and(page)
+}
+
+/// Starts a cargo command on half of the cores.
+fn compile_in_background(mut compile: Command, log: &str) -> Outcome<Job> {
+    let jobs = thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
+    compile.args(["--jobs", &jobs.to_string()]);
+    Job::start(vec![compile], log)
+}
+
+/// Creates the command that compiles programs to WebAssembly, with the options that the builder reads from `index.html`.
+fn compile_programs(profile: &str, programs: &[&str]) -> Command {
+    let mut build = cargo(&["build", "--locked", "--features", "app", "--no-default-features"]);
+    build.args(["--profile", profile]).args(programs.iter().flat_map(|name| ["--bin", name]));
+    xtask::compile_for_browser(&mut build);
+    build
 }
 
 /// Renders the lessons into Trunk's staging folder, or else into `dist/`. Debug builds reuse the output until a lesson
@@ -76,7 +146,8 @@ pub fn render_lessons() -> Outcome {
     if let Some(page) = &staging {
         // Trunk knows nothing of this list, and this is its only hook.
         let list = page.join(copied_files::LIST_FILE);
-        let written = fs::write(&list, copied_files::list(root(), !is_served)?);
+        let files = copied_files::list(root(), !is_served)?;
+        let written = fs::create_dir_all(page).and_then(|()| fs::write(&list, files));
         written.map_err(|error| format!("{}: {error}", list.display()))?;
     }
     let page = staging.unwrap_or_else(|| root().join("dist"));
@@ -94,23 +165,24 @@ pub(crate) fn check_lessons() -> Outcome {
 fn render_lessons_into(page: &Path, renewal: Renewal) -> Outcome {
     let rendered = root().join(RENDERED_FOLDER);
     let stamp = root().join(RENDERED_STAMP);
-    let sources = list_lesson_sources(&read_renderer_dep_info());
+    let renderer = match renewal {
+        Renewal::Always => Renderer::Native,
+        Renewal::IfChanged | Renewal::IfMoreThanLabelsChanged => Renderer::for_development(),
+    };
+    // Cargo's list of the files from which it last compiled the renderer.
+    let dep_info = fs::read_to_string(renderer.folder().join("lessons.d")).unwrap_or_default();
+    let sources = list_lesson_sources(&dep_info);
     if is_rendering_due(renewal, sources, latest_change(&stamp)) || !rendered.is_dir() {
         let start = SystemTime::now();
-        println!("xtask: Rendering the lessons ({LESSONS_TIME})");
-        let mut renderer = build_tool("lessons")?;
+        println!("xtask: Rendering the lessons");
+        let mut render = renderer.build()?;
         let _ = fs::remove_file(&stamp);
         let _ = fs::remove_dir_all(&rendered);
-        run(renderer.arg(LESSONS_FOLDER).arg(&rendered))?;
+        run(render.args([LESSONS_FOLDER, RENDERED_FOLDER]))?;
         let stamped = fs::File::create(&stamp).and_then(|file| file.set_modified(start));
         stamped.map_err(|error| format!("{RENDERED_STAMP}: {error}"))?;
     }
     copy(&rendered, &page.join("lessons"))
-}
-
-/// Returns cargo's list of the files from which it last compiled the renderer, or an empty text if there is none.
-fn read_renderer_dep_info() -> String {
-    fs::read_to_string(xtask::target_folder().join(TOOLS_PROFILE).join("lessons.d")).unwrap_or_default()
 }
 
 /// Returns all that the rendered lessons depend on, or `None` if the dep-info isn't that of this checkout's renderer.
@@ -118,7 +190,7 @@ fn read_renderer_dep_info() -> String {
 /// Dep-info has the form `PROGRAM: FILE FILE …`. It lists the code of all our crates in the program, and each included file.
 fn list_lesson_sources(dep_info: &str) -> Option<Vec<PathBuf>> {
     let (_, files) = dep_info.lines().next()?.split_once(": ")?;
-    let mut sources = vec![root().join(LESSONS_FOLDER), root().join("Cargo.lock")];
+    let mut sources = [LESSONS_FOLDER, PHRASES_FOLDER, "Cargo.lock"].map(|name| root().join(name)).to_vec();
     // A backslash before a space makes the space part of a name.
     for file in files.replace("\\ ", "\0").split(' ') {
         sources.push(without_detours(&root().join(file.replace('\0', " "))));
@@ -194,37 +266,46 @@ pub fn build_for_journeys(folder: &Path) -> Outcome {
 
 /// Builds the release page for publishing: its version names the commit.
 pub fn publish_into(folder: &Path) -> Outcome {
-    if Browser::find().is_ok() {
-        tools::build_release_tools()?;
-    }
-    build_release(folder, RELEASE_VARIABLES)
+    let browser = Browser::find_for_tests();
+    let tools = if browser.is_ok() { tools::cargo_for_release_tools() } else { compile_tool("page") };
+    build_release(folder, RELEASE_VARIABLES, browser, tools)
 }
 
 /// Builds the release page for tests and benchmarks. It doesn't name the commit, so a commit doesn't recompile it.
 pub fn build_release_into(folder: &Path) -> Outcome {
-    tools::build_own_tools()?;
-    build_release(folder, &[])
+    build_release(folder, &[], Browser::find_for_tests(), tools::cargo_for_own_tools("build"))
 }
 
-/// Builds the release page with these environment variables. If there is a browser, our tools must have been built.
-pub fn build_release(folder: &Path, variables: &[(&str, &str)]) -> Outcome {
-    build_release_with(folder, variables, Browser::find_for_tests())
-}
-
-/// Like [`build_release`], with this browser or the reason why there is none.
-pub(crate) fn build_release_with(
+/// Builds the release page with these environment variables, and with this browser or the reason why there is none.
+/// `compile_tools` must compile the builder, and also the programs that [`finish`] runs if there is a browser.
+///
+/// Most steps use one core, so the tools are compiled beside the page, and the lessons' renderer beside wasm-opt.
+pub(crate) fn build_release(
     folder: &Path,
     variables: &[(&str, &str)],
     browser: Outcome<Browser>,
+    compile_tools: Command,
 ) -> Outcome {
     tools::add_target()?;
     println!("xtask: Building the release page ({})", first_build_time(Profile::Release));
+    let configure = |command: &mut Command| {
+        command.envs(variables.iter().copied());
+        if browser.is_ok() {
+            finish::add_splitting_flags(command);
+        }
+    };
+    let tools = compile_in_background(compile_tools, "target/release-tools.log")?;
+    let mut compile = compile_programs(RELEASE_PROFILE, &PROGRAMS);
+    configure(&mut compile);
+    let compiled = run(&mut compile);
+    tools.watch().outcome().and(compiled)?;
+
     let mut make = if browser.is_ok() { command(built_program("page")) } else { build_tool("page")? };
-    if browser.is_ok() {
-        finish::add_splitting_flags(&mut make);
-    }
-    make.args(["make", "--release", "--to"]).arg(folder).envs(variables.iter().copied());
-    run(add_wasm_opt_argument(&mut make)?)?;
+    configure(make.args(["make", "--release", "--to"]).arg(folder));
+    add_wasm_opt_argument(&mut make)?;
+    let renderer = Job::start(vec![compile_tool("lessons")], "target/renderer.log")?;
+    let made = run(&mut make);
+    renderer.watch().outcome().and(made)?;
     render_lessons_into(folder, Renewal::Always)?;
     finish::post_process(folder, browser)
 }
@@ -238,10 +319,13 @@ pub(crate) fn add_wasm_opt_argument(page: &mut Command) -> Outcome<&mut Command>
 }
 
 /// Creates the command that compiles `page` or `lessons`. It names both packages, so that their common dependencies get
-/// the same features and are compiled once.
+/// the same features and are compiled once. The builder gets its own wasm-bindgen only if the machine lacks the right one.
 pub(crate) fn compile_tool(name: &str) -> Command {
     let mut build = cargo(&["build", "--locked", "--quiet", "--profile", TOOLS_PROFILE, "--bin", name]);
     build.args(["--package", "page", "--package", "raftarium-renderer"]);
+    if pins::read().is_ok_and(|pins| tools::is_installed("wasm-bindgen", &pins.wasm_bindgen)) {
+        build.arg("--no-default-features");
+    }
     build
 }
 
@@ -300,7 +384,7 @@ mod tests {
     fn the_lessons_depend_on_every_file_of_the_renderer() {
         let sources =
             list_lesson_sources("target/lessons: crates/a/src/../../../styles/my\\ own.css crates/b.rs\n");
-        let expected = ["lessons", "Cargo.lock", "styles/my own.css", "crates/b.rs"];
+        let expected = ["lessons", PHRASES_FOLDER, "Cargo.lock", "styles/my own.css", "crates/b.rs"];
         assert_eq!(sources.unwrap(), expected.map(|name| root().join(name)));
         assert_eq!(list_lesson_sources(""), None);
         assert_eq!(list_lesson_sources("target/lessons: ../original/crates/b.rs"), None);

@@ -145,7 +145,8 @@ pub(crate) fn build_site() -> Outcome {
     let dist = root().join("dist");
     page::publish_into(&dist).or_else(|why| {
         eprintln!("xtask: {why}. Trying again without a browser");
-        page::build_release_with(&dist, page::RELEASE_VARIABLES, Err("the browser has failed".into()))
+        let no_browser = Err("the browser has failed".into());
+        page::build_release(&dist, page::RELEASE_VARIABLES, no_browser, page::compile_tool("page"))
     })
 }
 

@@ -12,16 +12,11 @@ use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::thread;
 
-use crate::command::{cargo, root};
-use crate::job::Job;
-use crate::page::{add_wasm_opt_argument, build_tool, compile_tool, first_build_time};
+use crate::command::root;
+use crate::page::{add_wasm_opt_argument, build_tool, compile_tool, compile_with_builder, first_build_time};
 use crate::tools::{self, Profile};
 use crate::{Outcome, pins};
 use progress::Progress;
-
-/// The arguments with which the builder has cargo compile the development page. It reads them from `index.html`.
-const PAGE_ARGUMENTS: &str =
-    "--locked --bin app --bin message_log --profile page --features app --no-default-features";
 
 /// The options of `cargo xtask serve`.
 pub struct ServeOptions {
@@ -80,10 +75,11 @@ pub fn serve(options: &ServeOptions) -> Outcome {
 
 fn build_and_watch(profile: Profile, progress: &Progress) -> Outcome {
     tools::add_target()?;
-    match profile {
-        Profile::Dev => compile_page_and_builder(progress)?,
-        Profile::Release => progress.run(compile_tool("page"))?,
+    if profile == Profile::Dev {
+        // Errors reach the waiting page below: the builder's own at once, and the page's when the builder runs.
+        let _ = compile_with_builder(|compile| progress.run(compile));
     }
+    progress.run(compile_tool("page"))?;
     let mut watch = build_tool("page")?;
     // The builder ends when its input closes, so it never outlives this process.
     watch.args(["watch", "--to", "dist"]).stdin(Stdio::piped());
@@ -91,20 +87,6 @@ fn build_and_watch(profile: Profile, progress: &Progress) -> Outcome {
         add_wasm_opt_argument(watch.arg("--release"))?;
     }
     progress.run(watch)
-}
-
-/// Compiles both at once, because the page's crate leaves a core idle for a minute. The builder then finds its work done.
-fn compile_page_and_builder(progress: &Progress) -> Outcome {
-    let jobs = thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
-    let mut builder = compile_tool("page");
-    builder.args(["--jobs", &jobs.to_string()]);
-    let builder = Job::start(vec![builder], "target/builder.log")?;
-    let mut page = cargo(&["build"]);
-    xtask::compile_for_browser(&mut page).args(PAGE_ARGUMENTS.split(' '));
-    // The builder reports errors in the page, and then waits for a change.
-    let _ = progress.run(page);
-    // If the builder doesn't compile, a second attempt brings the error to the waiting page.
-    builder.watch().outcome().or_else(|_| progress.run(compile_tool("page")))
 }
 
 /// Opens an address with the first of the system's programs that succeeds.

@@ -70,13 +70,14 @@ pub(crate) fn build_and_test_own_tools() -> Vec<Command> {
     vec![cargo_for_own_tools("build"), unit_tests, journeys]
 }
 
-/// Builds only the programs that make, split, picture and check a release page.
-pub(crate) fn build_release_tools() -> Outcome {
+/// Creates the command that builds only the programs that make, split, picture and check a release page.
+pub(crate) fn cargo_for_release_tools() -> Command {
     let mut build = cargo(&["build", "--locked"]);
     build.args(["page", "split", "journeys"].map(|name| format!("--package={name}")));
-    run(build.args(
+    build.args(
         ["page", "split", "needed", "first-picture", "check-start"].map(|name| format!("--bin={name}")),
-    ))
+    );
+    build
 }
 
 /// Installs the WebAssembly target if it is missing.
@@ -115,7 +116,7 @@ fn install_root(program: &str) -> Option<PathBuf> {
 }
 
 /// Returns whether this version of a program is installed.
-fn is_installed(program: &str, version: &str) -> bool {
+pub(crate) fn is_installed(program: &str, version: &str) -> bool {
     let text = output_of(command(program).arg("--version")).unwrap_or_default();
     text.lines().next().unwrap_or_default().split_whitespace().any(|word| word == version)
 }
@@ -161,16 +162,14 @@ fn root_option(install_root: Option<&Path>) -> Vec<&OsStr> {
     install_root.map_or_else(Vec::new, |install_root| vec![OsStr::new("--root"), install_root.as_os_str()])
 }
 
-/// Compiles a tool in a fast-building profile. The tools only run for milliseconds, and link-time optimization would
-/// more than double the build time.
+/// Compiles a tool without optimisation, which would take several times as long. The tools mostly wait for other programs.
 fn compile(wanted: &str, install_root: Option<&Path>) -> Outcome {
     run(cargo(&["install", "--locked"])
         .args(root_option(install_root))
         .arg(wanted)
-        .env("CARGO_PROFILE_RELEASE_BUILD_OVERRIDE_STRIP", "none") // for procedural macros; Cargo.toml says why
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
-        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))
+        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"))
 }
 
 /// Installs wasm-opt from the npm package `binaryen`, and returns its path. Returns `None` if it is unavailable;

@@ -58,7 +58,7 @@ fn run(words: &[&str]) -> Outcome {
     let mut settings =
         Settings::read(root(), profile, asked.release_settings || asked.release, asked.optimize)?;
     match *action {
-        "make" => make::build_page(&settings, &asked.output_folder, &Children::default()).map(drop),
+        "make" => make::build_page(&settings, &asked.output_folder, &Children::default(), || {}).map(drop),
         "watch" => {
             // A release is served from the service worker's cache, so reloading would not show the change.
             settings.auto_reload = !asked.release;

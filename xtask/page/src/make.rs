@@ -13,13 +13,22 @@ use xtask::markup::{Link, links};
 
 use crate::Outcome;
 use crate::children::Children;
-use crate::programs::{Program, compile_programs};
+use crate::programs::{Program, compile_programs, finish_programs};
 use crate::settings::{Profile, Settings};
 
 /// Compiles the programs and writes the page into the folder `to`. Returns the programs.
-pub fn build_page(settings: &Settings, to: &Path, children: &Children) -> Outcome<Vec<Program>> {
+///
+/// It calls `on_compiled` as soon as cargo has ended, which leaves a core idle.
+pub fn build_page(
+    settings: &Settings,
+    to: &Path,
+    children: &Children,
+    on_compiled: impl FnOnce(),
+) -> Outcome<Vec<Program>> {
     let start = Instant::now();
-    let programs = compile_programs(settings, children)?;
+    compile_programs(settings, children)?;
+    on_compiled();
+    let programs = finish_programs(settings, children)?;
     write_page(settings, &programs, to)?;
     println!("page: Made in {} s", start.elapsed().as_secs());
     Ok(programs)

@@ -1,10 +1,11 @@
 //! Compiles the page's WebAssembly programs, which is the slow part of a build.
 
+use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
-use wasm_bindgen_cli_support::Bindgen;
 use xtask::markup::{Link, links};
 use xtask::{compile_for_browser, target_folder, wasm_folder};
 
@@ -26,16 +27,49 @@ pub struct Program {
     pub dep_info: PathBuf,
 }
 
-/// Compiles the programs that `index.html` names.
-pub fn compile_programs(settings: &Settings, children: &Children) -> Outcome<Vec<Program>> {
+/// Compiles the programs that `index.html` names. One cargo command compiles them all, so that they are linked side by side.
+pub fn compile_programs(settings: &Settings, children: &Children) -> Outcome {
     let html = read_text(&settings.root.join("index.html"))?;
+    let links = list_program_links(&html)?;
+    let first = links.first().ok_or("index.html names no program")?;
+    let mut cargo = cargo(settings);
+    cargo.args(["build", "--locked", "--profile", profile_of(settings, first)?]);
+    cargo.args(["--features", first.attribute("data-cargo-features")?]);
+    if first.has("data-cargo-no-default-features") {
+        cargo.arg("--no-default-features");
+    }
+    for link in &links {
+        cargo.args(["--bin", link.attribute("data-bin")?]);
+    }
+    children.run(compile_for_browser(&mut cargo))
+}
+
+/// Generates the script of each compiled program, and shrinks its WebAssembly. Each program gets a thread.
+pub fn finish_programs(settings: &Settings, children: &Children) -> Outcome<Vec<Program>> {
+    let html = read_text(&settings.root.join("index.html"))?;
+    let links = list_program_links(&html)?;
+    thread::scope(|scope| {
+        let start = |link| scope.spawn(move || finish_program(settings, link, children));
+        let threads: Vec<_> = links.iter().map(start).collect();
+        threads.into_iter().map(|thread| thread.join().map_err(|_| "wasm-bindgen has panicked")?).collect()
+    })
+}
+
+fn list_program_links(html: &str) -> Outcome<Vec<Link<'_>>> {
     let mut programs = Vec::new();
-    for link in links(&html) {
+    for link in links(html) {
         if link.attribute("rel")? == "rust" {
-            programs.push(build_program(settings, &link, children)?);
+            programs.push(link);
         }
     }
     Ok(programs)
+}
+
+fn profile_of<'a>(settings: &Settings, link: &'a Link) -> Outcome<&'a str> {
+    link.attribute(match settings.profile {
+        Profile::Dev => "data-cargo-profile-dev",
+        Profile::Release => "data-cargo-profile-release",
+    })
 }
 
 /// Returns the dep-info of all programs, or `None` if cargo wrote none.
@@ -43,18 +77,14 @@ pub fn read_sources(programs: &[Program]) -> Option<String> {
     programs.iter().map(|program| read_text(&program.dep_info).ok()).collect()
 }
 
-/// Compiles the program that a link names, and generates its script.
-fn build_program(settings: &Settings, link: &Link, children: &Children) -> Outcome<Program> {
+fn finish_program(settings: &Settings, link: &Link, children: &Children) -> Outcome<Program> {
     let name = link.attribute("data-bin")?;
-    let compiled = compile(settings, link, name, children)?;
-    let work = target_folder().join("page-parts");
+    let compiled = wasm_folder(profile_of(settings, link)?).join(format!("{name}.wasm"));
+    let work = target_folder().join("page-parts").join(name);
     let _ = fs::remove_dir_all(&work);
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(&compiled).out_name(name).typescript(false);
-    bindgen
-        .web(true)
-        .and_then(|bindgen| bindgen.generate(&work))
-        .map_err(|why| format!("wasm-bindgen: {why:#}"))?;
+    // The functions' names only help to debug, and are three times as large as their code.
+    let keeps_names = settings.profile == Profile::Dev && env::var_os("CARGO_PROFILE_DEV_DEBUG").is_some();
+    run_wasm_bindgen(&compiled, &work, keeps_names, children)?;
     let mut wasm = work.join(format!("{name}_bg.wasm"));
     if let Some(wasm_opt) = &settings.wasm_opt {
         wasm = run_wasm_opt(wasm_opt, link, &wasm, children)?;
@@ -65,20 +95,23 @@ fn build_program(settings: &Settings, link: &Link, children: &Children) -> Outco
     Ok(Program { name: name.to_owned(), script, wasm, hash, dep_info: compiled.with_extension("d") })
 }
 
-/// Runs cargo with the link's options. Returns the path of the WebAssembly file.
-fn compile(settings: &Settings, link: &Link, name: &str, children: &Children) -> Outcome<PathBuf> {
-    let profile = link.attribute(match settings.profile {
-        Profile::Dev => "data-cargo-profile-dev",
-        Profile::Release => "data-cargo-profile-release",
-    })?;
-    let mut cargo = cargo(settings);
-    cargo.args(["build", "--locked"]);
-    cargo.args(["--bin", name, "--profile", profile, "--features", link.attribute("data-cargo-features")?]);
-    if link.has("data-cargo-no-default-features") {
-        cargo.arg("--no-default-features");
+/// Writes `NAME.js` and `NAME_bg.wasm` into a folder, for the module `NAME.wasm`.
+#[cfg(feature = "bindgen")]
+fn run_wasm_bindgen(compiled: &Path, folder: &Path, keeps_names: bool, _: &Children) -> Outcome {
+    let mut bindgen = wasm_bindgen_cli_support::Bindgen::new();
+    bindgen.input_path(compiled).typescript(false).demangle(keeps_names).remove_name_section(!keeps_names);
+    let generated = bindgen.web(true).and_then(|bindgen| bindgen.generate(folder));
+    generated.map_err(|why| format!("wasm-bindgen: {why:#}"))
+}
+
+#[cfg(not(feature = "bindgen"))]
+fn run_wasm_bindgen(compiled: &Path, folder: &Path, keeps_names: bool, children: &Children) -> Outcome {
+    let mut bindgen = Command::new("wasm-bindgen");
+    if !keeps_names {
+        bindgen.args(["--no-demangle", "--remove-name-section"]);
     }
-    children.run(compile_for_browser(&mut cargo))?;
-    Ok(wasm_folder(profile).join(format!("{name}.wasm")))
+    bindgen.args(["--target", "web", "--no-typescript", "--omit-default-module-path", "--out-dir"]);
+    children.run(bindgen.arg(folder).arg(compiled))
 }
 
 /// Shrinks the module with wasm-opt.

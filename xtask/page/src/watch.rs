@@ -1,7 +1,7 @@
 //! Rebuilds the page whenever a source file changes, and reports each build to `cargo xtask serve`.
 
 use std::path::Path;
-use std::sync::mpsc::{self, Receiver};
+use std::sync::mpsc::{self, Receiver, Sender};
 use std::thread;
 
 use xtask::BuildEvent;
@@ -22,16 +22,14 @@ pub fn watch(settings: &Settings, to: &Path) -> Outcome {
     thread::scope(|scope| {
         let (lessons, requests) = mpsc::channel();
         scope.spawn(|| render_lessons_on_request(settings, to, &children, requests));
-        let mut builder = Builder { settings, to, children: &children, programs: None, sources: None };
+        let mut builder =
+            Builder { settings, to, children: &children, lessons, programs: None, sources: None };
         let mut watcher = Watcher::new(&settings.watched_paths);
         let mut rebuild = Rebuild::Everything;
         loop {
             report(BuildEvent::PageStarted);
             match builder.build(rebuild) {
-                Ok(()) => {
-                    report(BuildEvent::PageBuilt);
-                    let _ = lessons.send(());
-                }
+                Ok(()) => report(BuildEvent::PageBuilt),
                 Err(why) => report_failure(&why, BuildEvent::PageFailed),
             }
             let changed = watcher.wait_for_changes();
@@ -45,6 +43,8 @@ struct Builder<'a> {
     settings: &'a Settings,
     to: &'a Path,
     children: &'a Children,
+    /// Asks for the lessons to be rendered.
+    lessons: Sender<()>,
     /// The programs of the last successful build, or `None` before the first one.
     programs: Option<Vec<Program>>,
     /// Cargo's list of their sources, or `None` if a build has failed since.
@@ -54,13 +54,17 @@ struct Builder<'a> {
 impl Builder<'_> {
     fn build(&mut self, rebuild: Rebuild) -> Outcome {
         match rebuild {
-            Rebuild::Files => self.write_files(),
+            Rebuild::Files => self.write_files().inspect(|()| self.request_lessons()),
             Rebuild::FilesFirst => {
                 let _ = self.write_files(); // If the error lasts, the whole build reports it.
                 self.build_everything()
             }
             Rebuild::Everything => self.build_everything(),
         }
+    }
+
+    fn request_lessons(&self) {
+        let _ = self.lessons.send(());
     }
 
     fn write_files(&self) -> Outcome {
@@ -72,14 +76,14 @@ impl Builder<'_> {
 
     fn build_everything(&mut self) -> Outcome {
         self.sources = None;
-        let programs = build_page(self.settings, self.to, self.children)?;
+        let programs = build_page(self.settings, self.to, self.children, || self.request_lessons())?;
         self.sources = read_sources(&programs);
         self.programs = Some(programs);
         Ok(())
     }
 }
 
-/// Renders the lessons after each build. That can take a minute, in which a changed stylesheet or label must not wait.
+/// Renders the lessons beside each build, so that a changed stylesheet or label doesn't wait for them.
 fn render_lessons_on_request(settings: &Settings, to: &Path, children: &Children, requests: Receiver<()>) {
     while requests.recv().is_ok() {
         requests.try_iter().for_each(drop); // One rendering serves all earlier builds.

@@ -7,6 +7,7 @@ use std::net::{SocketAddr, TcpStream};
 use xtask::BuildEvent::{self, *};
 
 use super::*;
+use crate::command::cargo;
 
 struct Server {
     address: SocketAddr,
