@@ -19,7 +19,7 @@
       const hasFailed = new DOMParser().parseFromString(await response.text(), 'text/html').getElementById('error');
       const text = hasFailed
         ? 'The lessons could not be rendered. Press here to see why.'
-        : 'The lessons and translations are still being built. They will appear by themselves in about a minute.';
+        : 'The lessons and translations are still being built. They will appear by themselves within a minute.';
       // A modal dialog would cover a notice outside it.
       const parent = document.querySelector('dialog:modal') ?? document.body;
       if (notice.parentNode !== parent) parent.append(notice);

@@ -135,7 +135,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "like",
         usage: "like etcd",
-        summary: "Sets the timeouts and options that etcd 3.6 has by default. Sessions stay on, because our clients retry writes and etcd's don't. `help etcd` says what else differs.",
+        summary: "Sets the timeouts and options that etcd 3.7 has by default. Sessions stay on, because our clients retry writes and etcd's don't. `help etcd` says what else differs.",
         examples: &["like etcd"],
         chapter: Chapter::SetUp,
         arguments: &[Word("etcd")],
