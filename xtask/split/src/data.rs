@@ -1,5 +1,5 @@
 //! Assigns static data to parts. Each object goes to the first part whose functions can reach it, so it is loaded
-//! before it is read.
+//! before it is read. The locations of panics go to the last part, because only the panic hook reads them, which is there.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
@@ -130,7 +130,8 @@ impl ReachableObjects<'_> {
         while let Some(object) = waiting.pop() {
             // Include the objects that it overlaps.
             let whole = self.linked.object_at(object.start).unwrap_or(object);
-            if self.objects.insert((whole.start, whole.end)) {
+            let is_location = self.linked.panic_locations.contains(&whole.start);
+            if !is_location && self.objects.insert((whole.start, whole.end)) {
                 waiting.extend(self.linked.data_pointers.get(&whole.start).into_iter().flatten().cloned());
             }
         }

@@ -1,7 +1,7 @@
 //! Reads the bounds of data objects and the pointers to them from the linker's output (`--emit-relocs`). wasm-opt does
 //! not preserve this information.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use wasmparser::{
@@ -25,7 +25,12 @@ pub struct LinkerInfo {
     pub root_objects: Vec<Object>,
     /// The table slot of the destructor in each vtable, by the vtable's address.
     pub destructors: BTreeMap<u32, u32>,
+    /// The addresses of the objects that hold the file, line and column of a possible panic.
+    pub panic_locations: BTreeSet<u32>,
 }
+
+/// The size of a `panic::Location`: the address and length of a file's name, a line and a column.
+const LOCATION_BYTES: usize = 16;
 
 /// The raw contents of the relevant sections.
 #[derive(Default)]
@@ -70,7 +75,21 @@ impl LinkerInfo {
                 _ => linked.relocate(&read, *section, relocation),
             }
         }
+        linked.add_panic_locations(&read, &bytes[read.offset..]);
         Ok(linked)
+    }
+
+    /// Notes the objects that have the size of a location, and point only to the name of a Rust file.
+    fn add_panic_locations(&mut self, read: &RawSections, section: &[u8]) {
+        for (address, targets) in &self.data_pointers {
+            if let [file] = &targets[..]
+                && self.objects[address].len() == LOCATION_BYTES
+                && let Some(position) = read.find_position(file.start)
+                && section[position..][..file.len()].ends_with(b".rs\0")
+            {
+                self.panic_locations.insert(*address);
+            }
+        }
     }
 
     /// Adds an object, merging overlaps. Objects must be added in address order.
@@ -129,6 +148,11 @@ impl RawSections {
     fn find_address(&self, position: usize) -> Option<u32> {
         let (part, address) = self.parts.iter().find(|(part, _)| part.contains(&position))?;
         Some(address + (position - part.start) as u32)
+    }
+
+    /// Returns the position in the data section of an address in memory.
+    fn find_position(&self, address: u32) -> Option<usize> {
+        self.parts.iter().find_map(|(part, start)| part.clone().nth(address.checked_sub(*start)? as usize))
     }
 
     fn read_payload(&mut self, payload: Payload) -> Outcome {

@@ -153,6 +153,20 @@ fn pointers_within_data_are_followed() {
 }
 
 #[test]
+fn the_location_of_a_panic_goes_to_the_last_part_with_its_file() {
+    let bytes = module(&[I::I32Const(100), I::End]);
+    let linked = LinkerInfo {
+        objects: [(100, 100..104), (104, 104..110)].into(),
+        data_pointers: [(100, std::iter::once(104..110).collect())].into(),
+        panic_locations: [100].into(),
+        ..LinkerInfo::default()
+    };
+    let data = divide(&SourceModule::read(&bytes).unwrap(), &[&[0], &[]], &linked).unwrap();
+    assert!(data[0].is_empty());
+    assert_eq!(data[1][0].bytes, b"0123456789");
+}
+
+#[test]
 fn zeros_at_the_ends_of_a_segment_are_left_out() {
     let bytes = module_with_data(&[&[I::I32Const(0), I::End]], b"\0\0a\0b\0cd\0\0");
     let linked = LinkerInfo { objects: [(106, 106..108)].into(), ..LinkerInfo::default() };
