@@ -38,8 +38,10 @@ if (serviceWorker) {
       worker.onstatechange = () => worker.state === 'redundant' && done(false);
     });
   };
-  // One request that hangs keeps the page from ever counting as loaded.
-  Promise.race(['load', 'whole'].map((type) => new Promise((done) => addEventListener(type, done)))).then(async () => {
+  // One request that hangs keeps the page from ever counting as loaded. A first visit counts as loaded just when the app
+  // starts, and the copy's downloads would then compete with it for the network and the processor.
+  const events = 'begins' in document.documentElement.dataset ? ['whole'] : ['load', 'whole'];
+  Promise.race(events.map((type) => new Promise((done) => addEventListener(type, done)))).then(async () => {
     try {
       await register();
       await checkForUpdate();
