@@ -18,6 +18,5 @@ export default defineConfig([
   },
   { files: ['public/*.js'], rules: { 'no-restricted-syntax': ['error', ARIA_PROPERTY] } },
   { files: ['public/sw.js'], languageOptions: { globals: globals.serviceworker } },
-  { files: ['public/picture.js'], languageOptions: { globals: { PICTURE: 'readonly' } } },
   stylesheets,
 ]);

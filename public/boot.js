@@ -1,5 +1,6 @@
 // Starts the app. A file of its own, because the page's policy allows no inline script.
 // The build writes the names of its output files into this script's element.
+import { showPicture } from './picture.js';
 import { countArrivedParts, download, earlyListeners, isKept, load, locate, reportWait, start } from './start.js';
 import './translation.js';
 
@@ -204,8 +205,9 @@ if (typeof WebAssembly === 'undefined') {
     // A query or fragment can open any view, so it needs all styles.
     const needsAll = isAtHand || isTranslated || location.search || location.hash || lacksStyles();
     isFirstVisit = !needsAll;
-    if (needsAll) await loadStyles();
-    else if (later.length > 0) page.dataset.begins = '';
+    if (isFirstVisit && later.length > 0) page.dataset.begins = '';
+    // The picture has the styles that the first screen needs.
+    if (needsAll || !showPicture()) await loadStyles();
     // The offline copy may be older than the link. The app then waits with its start.
     const addresses = isCached && (await import('./addresses.js').catch(console.warn));
     if (addresses) page.dataset.checksAddress = '';

@@ -6,7 +6,7 @@
   const MAX_SILENT_MILLIS = 8000;
   const MIN_MILLIS_BETWEEN_RELOADS = 60000;
   // These have no hash in their names, so the browser's cache may hold those of an earlier version.
-  const UNHASHED = [location.href, 'boot.js', 'start.js', 'translation.js'];
+  const UNHASHED = [location.href, 'boot.js', 'start.js', 'picture.js', 'translation.js'];
   const find = (id) => document.getElementById(id);
 
   // Renews the cached files, and waits for the network if it must. Reloading without it would lose the page.

@@ -1,5 +1,5 @@
-// Shows the first screen while a release loads. The build renders it from the page itself, and puts it before this script
-// as PICTURE (xtask/src/finish.rs). It is in a shadow tree, so that nothing takes it for the app.
+// Shows the first screen while a release loads. The build renders it from the page itself, and puts it at the end of
+// index.html (xtask/src/finish.rs). It is in a shadow tree, so that nothing takes it for the app.
 //
 // The live ring takes its place in the picture as soon as it moves. The rest gives way when the app has drawn everything.
 const page = document.documentElement;
@@ -55,17 +55,19 @@ function repeatPress(element, patience = 100) {
   }
 }
 
-function show() {
+function show({ screens, firstStyles, laterStyles }) {
   const distance = ({ width }) => Math.abs(Math.log(width / innerWidth));
-  const [{ markup }] = PICTURE.screens.sort((one, other) => distance(one) - distance(other));
+  const [{ markup }] = screens.sort((one, other) => distance(one) - distance(other));
   const host = Object.assign(document.createElement('div'), { id: 'first-picture' });
   const picture = host.attachShadow({ mode: 'open' });
-  picture.adoptedStyleSheets = [sheetOf(PICTURE.styles + PICTURE_STYLES)];
+  const laterSheet = sheetOf(laterStyles);
+  picture.adoptedStyleSheets = [sheetOf(firstStyles), laterSheet, sheetOf(PICTURE_STYLES)];
   picture.innerHTML = markup;
   for (const element of picture.querySelectorAll('[data-style]')) element.style.cssText = element.dataset.style;
   document.body.append(host);
-  const onlyTheRing = sheetOf(ONLY_THE_RING);
-  document.adoptedStyleSheets.push(onlyTheRing);
+  const pageSheets = [laterSheet, sheetOf(ONLY_THE_RING)];
+  // The app writes its highlights into the first sheet.
+  document.adoptedStyleSheets.push(sheetOf(''), ...pageSheets);
 
   const ring = picture.querySelector('.cluster'),
     field = picture.querySelector('textarea');
@@ -96,7 +98,7 @@ function show() {
     [sizes, changes].forEach((observer) => observer.disconnect());
     host.remove();
     app.style.cssText = '';
-    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== onlyTheRing);
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => !pageSheets.includes(sheet));
   }
   addEventListener(
     'more',
@@ -117,6 +119,10 @@ function show() {
   );
 }
 
-// boot.js sets `data-begins` while a first visit without a link or a translation loads.
-if ('begins' in page.dataset && failure.hidden && Array.isArray(document.adoptedStyleSheets) && !hasSavedState())
-  show();
+// Shows the picture, if the page has one and will begin with that screen. Returns whether it does.
+export function showPicture() {
+  const data = document.getElementById('picture-data');
+  if (!data || !Array.isArray(document.adoptedStyleSheets) || hasSavedState()) return false;
+  show(JSON.parse(data.text));
+  return true;
+}

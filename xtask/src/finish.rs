@@ -80,16 +80,11 @@ fn without_custom_sections(module: &[u8]) -> Vec<u8> {
     kept
 }
 
-/// Stylesheets that are not needed until the cluster moves.
-const DEFERRED_STYLESHEETS: [&str; 24] = [
-    "bars", "console", "data", "demo", "desk", "dialogs", "dials", "events", "faults", "figures", "guide",
-    "history", "inside", "lesson", "logs", "marks", "palette", "panels", "parts", "rules", "sheets", "slide",
-    "tools", "why",
-];
+/// The last stylesheet that the loading screen and the ring need. The first picture brings what it needs of the later ones.
+const LAST_EARLY_STYLESHEET: &str = "stage-";
 
-/// Joins the stylesheets into a small one for the first screen and a second one that makes the styles whole. This saves
-/// requests and compresses better. The second has everything from the first deferred sheet on, so that rules override each
-/// other in the same order as in `index.html`.
+/// Joins the stylesheets into a small one for the start and a second one that makes the styles whole. This saves requests
+/// and compresses better. Both keep the order of `index.html`, in which rules override each other.
 fn join_styles(page: &Path) -> Outcome {
     let index = page.join("index.html");
     let html = read(&index)?;
@@ -97,13 +92,9 @@ fn join_styles(page: &Path) -> Outcome {
         html.lines().partition(|line| linked_stylesheet(line).is_some());
     let (mut first, mut whole) = (String::new(), String::new());
     for name in links.iter().filter_map(|line| linked_stylesheet(line)) {
-        let style = without_spaces(&without_comments(&read(&page.join(name))?));
-        let is_deferred = DEFERRED_STYLESHEETS.iter().any(|later| name.starts_with(&format!("{later}-")));
-        if is_deferred || !whole.is_empty() {
-            whole += &style;
-        }
-        if !is_deferred {
-            first += &style;
+        whole += &without_spaces(&without_comments(&read(&page.join(name))?));
+        if name.starts_with(LAST_EARLY_STYLESHEET) {
+            first = std::mem::take(&mut whole);
         }
         fs::remove_file(page.join(name)).map_err(|error| format!("{name}: {error}"))?;
     }
@@ -194,19 +185,24 @@ fn split_wasm(page: &Path, browser: &Browser) -> Outcome {
     write(&page.join("index.html"), &html.replace(built, &name))
 }
 
-/// Renders the first screen, and adds the script that shows it while the page loads.
+/// Renders the first screen, which `public/picture.js` shows while the page loads.
 fn add_first_picture(page: &Path, browser: &Browser) -> Outcome {
     let rendered = root().join("target/split/picture.json");
     let mut render = command(built_program("first-picture"));
     browser.configure(render.env("RAFTARIUM_PAGE", page))?;
     run(render.arg(&rendered))?;
-    let script = read(&root().join("public/picture.js"))?;
-    let script = format!("const PICTURE = {};\n{script}", read(&rendered)?);
-    let name = format!("picture-{}.js", digest(&script));
-    write(&page.join(&name), &script)?;
-    // It must run after `boot.js`.
-    let tag = format!("  <script type=\"module\" src=\"./{name}\"></script>\n</head>");
-    write(&page.join("index.html"), &read(&page.join("index.html"))?.replace("</head>", &tag))
+    let index = page.join("index.html");
+    write(&index, &with_picture(&read(&index)?, &read(&rendered)?))
+}
+
+/// Puts the picture's JSON at the end of the page. It then arrives during the round trip for the other files, while the
+/// network would be idle.
+fn with_picture(html: &str, json: &str) -> String {
+    let json = json.replace('<', "\\u003c");
+    html.replace(
+        "</body>",
+        &format!("<script type=\"application/json\" id=\"picture-data\">{json}</script>\n</body>"),
+    )
 }
 
 /// Fails unless the finished site works in the browser. The parts differ from build to build, and *pages* runs no tests.
@@ -288,9 +284,9 @@ mod tests {
     }
 
     #[test]
-    fn all_deferred_stylesheets_exist() {
-        let is_there = |name: &str| root().join(format!("styles/{name}.css")).is_file();
-        assert_eq!(DEFERRED_STYLESHEETS.iter().find(|name| !is_there(name)), None);
+    fn the_pictures_markup_cannot_end_its_element() {
+        let page = with_picture("<body></body>", r#""</script>""#);
+        assert!(page.ends_with(">\"\\u003c/script>\"</script>\n</body>"), "{page}");
     }
 
     #[test]

@@ -6,9 +6,9 @@ use crate::command::{command, run};
 use crate::{Outcome, tools};
 
 /// The modules whose names are the same in every release.
-const MODULES: [&str; 5] = ["boot.js", "start.js", "offline.js", "translation.js", "folder.js"];
-/// The beginnings of the other modules' names, which end with a hash.
-const HASHED_MODULES: [&str; 2] = ["app-", "picture-"];
+const MODULES: [&str; 6] = ["boot.js", "start.js", "picture.js", "offline.js", "translation.js", "folder.js"];
+/// How the name of wasm-bindgen's script begins. It ends with a hash.
+const BINDINGS_PREFIX: &str = "app-";
 
 /// Minifies the scripts in place. Without esbuild, they stay as they are.
 pub(crate) fn minify_scripts(page: &Path) -> Outcome {
@@ -29,7 +29,7 @@ fn list_modules(page: &Path) -> Outcome<Vec<PathBuf>> {
     let mut modules = Vec::from(MODULES.map(|name| page.join(name)));
     for entry in entries.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        if name.ends_with(".js") && HASHED_MODULES.iter().any(|start| name.starts_with(start)) {
+        if name.ends_with(".js") && name.starts_with(BINDINGS_PREFIX) {
             modules.push(entry.path());
         }
     }

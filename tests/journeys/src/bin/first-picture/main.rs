@@ -41,8 +41,8 @@ fn main() {
             screens.push(json!({ "width": screen.size.0, "markup": markup }));
         }
         let styles: Value = page.eval_async(include_str!("styles.js"), vec![json!(screens)]).await;
-        assert!(styles.is_string(), "the styles can't be read: {styles}");
-        let picture = json!({ "screens": screens, "styles": styles });
+        assert!(styles.is_array(), "the styles can't be read: {styles}");
+        let picture = json!({ "screens": screens, "firstStyles": styles[0], "laterStyles": styles[1] });
         std::fs::write(&file, picture.to_string()).expect("the file can be written");
     });
 }
