@@ -139,7 +139,7 @@ fn a_word_of_the_line_that_looks_like_a_message_stays_as_it_is() {
 #[test]
 fn a_broken_invariant_is_translated() {
     let (session, _) = run("break majority-elects; partition S1 | S2 | S3; timeout S2; timeout S3; settle");
-    let violation = &session.scene().violations[0];
+    let violation = &session.scene().witness.violations()[0];
     assert_eq!(violation.text(), "S2 and S3 both became leader of term 2");
     assert_eq!(
         mark_released_phrases().render(&violation.finding.phrase()),

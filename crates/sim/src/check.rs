@@ -147,6 +147,8 @@ impl CheckedCluster {
 #[cfg(test)]
 mod faults;
 #[cfg(test)]
+mod growth;
+#[cfg(test)]
 mod naive;
 
 #[cfg(test)]

@@ -141,14 +141,15 @@ impl<'a> Attempt<'a> {
     }
 
     fn unmet_goal(&self) -> Option<&Goal> {
-        self.assignment.goals.iter().find(|goal| self.check(&goal.condition).is_err())
+        self.assignment.goals.iter().find(|goal| !self.holds(&goal.condition))
+    }
+
+    fn holds(&self, condition: &Condition) -> bool {
+        Scene::new(&self.checked, &StatementEffects::default(), self.asker).holds(condition)
     }
 
     fn check(&self, condition: &Condition) -> Result<(), String> {
-        let CheckedCluster { cluster, witness } = &self.checked;
-        let (violations, history, deeds) =
-            (witness.violations(), witness.history(), &StatementEffects::default());
-        Scene { cluster, violations, history, deeds, asker: self.asker }.check(condition)
+        Scene::new(&self.checked, &StatementEffects::default(), self.asker).check(condition)
     }
 }
 
@@ -191,5 +192,9 @@ impl Target for Playing<'_, '_> {
 
     fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption> {
         Ok(self.attempt.check(condition).err())
+    }
+
+    fn holds(&mut self, condition: &Condition) -> Result<bool, Interruption> {
+        Ok(self.attempt.holds(condition))
     }
 }

@@ -407,17 +407,23 @@ pub(crate) fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Conte
 
 /// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due.
 pub(crate) fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time) {
-    if run.commands.is_idle() || run.timeline.seek_goal().is_some() {
-        return;
-    }
     timeline::jump(run, |run| {
         for _ in 0..MAX_STATEMENT_EVENTS {
-            if run.commands.is_idle() || !advance_towards(&run.commands, &mut run.timeline, end) {
+            if !play_for_queue(run, role, cx, end) {
                 break;
             }
-            release_during_jump(run, role, cx);
         }
     });
+}
+
+/// Plays one event of `release_until`. Returns false if no command waits, or if nothing comes by `end`.
+pub(crate) fn play_for_queue(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time) -> bool {
+    let is_waiting = !run.commands.is_idle() && run.timeline.seek_goal().is_none();
+    let has_advanced = is_waiting && advance_towards(&run.commands, &mut run.timeline, end);
+    if has_advanced {
+        release_during_jump(run, role, cx);
+    }
+    has_advanced
 }
 
 /// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes

@@ -330,6 +330,7 @@ fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> b
             Job::Compare => run.compare.continue_job(&mut run.timeline),
             Job::Skip(_) => commands::skip::run_slice(run, role, cx),
             Job::Seek(goal) => run.timeline.continue_seek(goal),
+            Job::Line { .. } => commands::console::command::continue_line(run, role, cx),
             Job::Script { seek: Some(goal) } => {
                 run.timeline.playback_mut().pause(Pause::Waiting);
                 run.timeline.continue_seek(goal);

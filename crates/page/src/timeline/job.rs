@@ -22,6 +22,11 @@ pub(crate) const MAX_SLICE_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000
 pub enum Job {
     /// Replays the run up to this moment.
     Seek(Moment),
+    /// Lets time pass, event by event, for a line of *Commands* that has to look at each event.
+    Line {
+        /// The time by which the line ends. For `step`, which has none, it is the time reached.
+        limit: Time,
+    },
     Skip(Skip),
     /// Searches for the stop that a press has asked for.
     FindStop(Box<WaitingPress>),
@@ -78,21 +83,37 @@ impl Timeline {
         self.stopwatch
     }
 
-    /// Returns the time to which an unfinished seek goes.
+    /// Returns the time to which an unfinished seek or line goes.
     pub fn seek_goal(&self) -> Option<Time> {
-        self.seek_target().map(|target| target.at)
+        self.line_limit().or(self.seek_target().map(|target| target.at))
     }
 
-    /// Returns whether an unfinished seek goes to a part of the run that hasn't been played yet, which can take seconds.
+    /// Returns the limit of an unfinished line; `None` if there is no such line.
+    pub(crate) fn line_limit(&self) -> Option<Time> {
+        if let Some(Job::Line { limit }) = self.job { Some(limit) } else { None }
+    }
+
+    /// Ends an unfinished line where the playhead is.
+    pub(crate) fn end_line(&mut self) {
+        self.job.take_if(|job| matches!(job, Job::Line { .. }));
+    }
+
+    /// Returns where the playhead will be once an unfinished seek has arrived.
+    pub(crate) fn destination(&self) -> Moment {
+        self.seek_target().unwrap_or_else(|| self.player.moment())
+    }
+
+    /// Returns whether an unfinished line, or a seek to a part of the run that hasn't been played yet, is under way. That can
+    /// take seconds.
     pub fn is_seeking_far(&self) -> bool {
-        matches!(self.job, Some(Job::Seek(_))) && self.dragged_to().is_none()
+        matches!(self.job, Some(Job::Seek(_) | Job::Line { .. })) && self.dragged_to().is_none()
     }
 
     pub(crate) fn seek_target(&self) -> Option<Moment> {
         match self.job.as_ref()? {
             Job::Seek(goal) => Some(*goal),
             Job::Script { seek } => *seek,
-            Job::Skip(_) | Job::FindStop(_) | Job::Compare => None,
+            Job::Line { .. } | Job::Skip(_) | Job::FindStop(_) | Job::Compare => None,
         }
     }
 
@@ -102,11 +123,11 @@ impl Timeline {
         self.sync();
     }
 
-    /// Begins a seek, or with `None` ends it. A new seek ends any other job but a script.
+    /// Begins a seek, or with `None` ends a seek or a line. A new seek ends any other job but a script.
     pub(super) fn set_seek_goal(&mut self, goal: Option<Moment>) {
         match (&mut self.job, goal) {
             (Some(Job::Script { seek }), _) => *seek = goal,
-            (Some(Job::Seek(_)), None) | (_, Some(_)) => self.job = goal.map(Job::Seek),
+            (Some(Job::Seek(_) | Job::Line { .. }), None) | (_, Some(_)) => self.job = goal.map(Job::Seek),
             (Some(Job::Skip(_) | Job::FindStop(_) | Job::Compare) | None, None) => {}
         }
     }
@@ -136,15 +157,45 @@ impl Timeline {
     }
 }
 
-/// Lets `play` do `min_events` events of a job, and further batches while the frame's time lasts. `play` gets a number
-/// of events, and returns whether the job is done. Returns that too.
-pub(crate) fn play_slice(stopwatch: fn() -> f64, min_events: u32, play: &mut dyn FnMut(u32) -> bool) -> bool {
-    let deadline = stopwatch() + MAX_SLICE_MILLIS;
-    let mut is_done = play(min_events);
-    let mut played = min_events;
-    while !is_done && played < MAX_SLICE_EVENTS && stopwatch() < deadline {
-        is_done = play(EVENTS_PER_BATCH);
-        played += EVENTS_PER_BATCH;
+/// The share of one frame that a job gets.
+pub(crate) struct Slice {
+    stopwatch: fn() -> f64,
+    deadline: f64,
+    /// The events that may be played before the next look at the stopwatch.
+    batch_left: u32,
+    played: u32,
+}
+
+impl Slice {
+    /// Begins a slice that has `min_events`, and further batches while the frame's time lasts.
+    pub fn new(stopwatch: fn() -> f64, min_events: u32) -> Slice {
+        Slice { stopwatch, deadline: stopwatch() + MAX_SLICE_MILLIS, batch_left: min_events, played: 0 }
     }
-    is_done
+
+    /// Takes at most `max` events of the slice, and returns their number. That is zero if the slice has ended.
+    pub fn take(&mut self, max: u32) -> u32 {
+        if self.batch_left == 0 && self.played < MAX_SLICE_EVENTS && (self.stopwatch)() < self.deadline {
+            self.batch_left = EVENTS_PER_BATCH;
+        }
+        let taken = max.min(self.batch_left);
+        self.batch_left -= taken;
+        self.played += taken;
+        taken
+    }
+
+    pub fn played(&self) -> u32 {
+        self.played
+    }
+}
+
+/// Lets `play` do a [`Slice`] of a job. `play` gets a number of events, and returns whether the job is done. Returns that too.
+pub(crate) fn play_slice(stopwatch: fn() -> f64, min_events: u32, play: &mut dyn FnMut(u32) -> bool) -> bool {
+    let mut slice = Slice::new(stopwatch, min_events);
+    loop {
+        match slice.take(u32::MAX) {
+            0 => return false,
+            events if play(events) => return true,
+            _ => {}
+        }
+    }
 }

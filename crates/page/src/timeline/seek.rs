@@ -144,7 +144,7 @@ impl Timeline {
     /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
     /// playhead moves with the player instead.
     pub(crate) fn dragged_to(&self) -> Option<Time> {
-        self.seek_goal().filter(|goal| *goal <= self.player.timeline().until())
+        self.seek_target().map(|target| target.at).filter(|goal| *goal <= self.player.timeline().until())
     }
 
     /// Toggles playback. During a far seek, it stops the seek instead, and pauses.

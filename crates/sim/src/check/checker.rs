@@ -125,7 +125,22 @@ impl InvariantChecker {
 
     /// Whether this invariant was broken.
     pub fn violated(&self, invariant: Invariant) -> bool {
-        self.violations().iter().any(|violation| violation.invariant == invariant)
+        self.report.is_violated(invariant)
+    }
+
+    /// Returns [`violations`](InvariantChecker::violations) without copying them.
+    pub(crate) fn share_violations(&self) -> Arc<Vec<Violation>> {
+        self.report.violations().clone()
+    }
+
+    /// Prepares this copy for being stored. It then shares its violations with all other copies, and must be
+    /// [unpacked](InvariantChecker::unpack) before use.
+    pub(crate) fn pack(&mut self) {
+        self.report.drop_list();
+    }
+
+    pub(crate) fn unpack(&mut self) {
+        self.report.restore_list();
     }
 
     /// Returns the latest verdict on the clients' calls.

@@ -11,6 +11,7 @@
 
 mod blame;
 mod lines;
+mod recent;
 mod revision_log;
 
 use std::collections::BTreeMap;
@@ -41,7 +42,8 @@ pub struct History {
     /// The open calls, at most one per client.
     open_calls: Vec<OpenCall>,
     revision_log: RevisionLog,
-    moments: SparseTable<Moment, 16>,
+    /// Each step, with the number of the previous one of its line, if any.
+    moments: SparseTable<(Moment, Option<u64>), 16>,
     count: u64,
 }
 
@@ -109,10 +111,9 @@ impl From<EntryEffect> for Step {
     }
 }
 
-/// An event in the life of a call.
+/// How a call ends.
 #[derive(Clone, Debug)]
-enum CallEvent<'a> {
-    Begins(Arc<Command>),
+enum CallEnd<'a> {
     Answered(&'a Response),
     Refused,
     Lost,
@@ -147,7 +148,7 @@ impl History {
         changes.into_iter().for_each(|change| history.revision_log.changed(change.into()));
         for (number, command) in (1..).zip(&beginning.may_happen) {
             history.begin((NOBODY, number), command.clone());
-            history.end((NOBODY, number), CallEvent::Lost);
+            history.end((NOBODY, number), CallEnd::Lost);
         }
         history
     }
@@ -159,26 +160,29 @@ impl History {
 
     /// Returns all recorded steps in order.
     pub fn moments(&self) -> impl Iterator<Item = &Moment> {
-        self.moments.iter().map(|(_, moment)| moment)
+        self.moments.iter().map(|(_, (moment, _))| moment)
     }
 
     /// Records a step. Returns the violation if it causes one.
     pub fn take(&mut self, moment: Moment) -> Option<Finding> {
-        let (mut sentence, mut broken) = (None, None);
+        let (mut sentence, mut line, mut broken) = (None, None, None);
         match &moment.step {
             Step::Begins { call, operation, reads } => {
                 if is_ordered(operation, *reads) {
-                    self.begin(*call, operation.command.clone());
+                    line = Some(self.begin(*call, operation.command.clone()));
                 }
                 self.revision_log.begin_call(*call, operation, *reads);
             }
             Step::Copied { call } => {
-                let copied = self.open_calls.iter_mut().find(|open| open.call == *call);
-                copied.into_iter().for_each(|open| open.was_duplicated = true);
+                if let Some(open) = self.open_calls.iter_mut().find(|open| open.call == *call) {
+                    open.was_duplicated = true;
+                    line = Some(open.line);
+                }
             }
             Step::Ends { call, outcome } => {
                 sentence = self.revision_log.end_call(*call, outcome);
-                broken = self.end(*call, CallEvent::of(outcome));
+                line = self.open_calls.iter().find(|open| open.call == *call).map(|open| open.line);
+                broken = self.end(*call, CallEnd::of(outcome));
             }
             Step::Changed(change) => self.revision_log.changed(change.clone()),
             Step::Unclear => self.revision_log.is_disabled = true,
@@ -187,7 +191,8 @@ impl History {
             }
             Step::Heard { watch, heard } => sentence = self.revision_log.check_watch_event(*watch, heard),
         }
-        *self.moments.slot(self.count) = Some(moment);
+        let previous = line.and_then(|line| self.lines.add_step(line, self.count));
+        *self.moments.slot(self.count) = Some((moment, previous));
         self.count += 1;
         sentence.map(Finding::WrongRevision).or_else(|| Some(blame::describe(self, broken?)))
     }
@@ -197,7 +202,7 @@ impl History {
         self.lines.verdict(&Line::verdict_now).max(self.revision_log.verdict())
     }
 
-    /// Returns the verdict after searching at most `steps` steps per line.
+    /// Returns an up-to-date verdict, for which each line may spend `steps`. With zero, it searches nothing.
     pub fn verdict_after(&self, steps: usize) -> Verdict {
         self.lines.verdict(&|line| line.verdict_after(steps)).max(self.revision_log.verdict())
     }
@@ -212,14 +217,15 @@ impl History {
         self.revision_log.revisions()
     }
 
-    fn begin(&mut self, call: CallId, command: Command) {
+    fn begin(&mut self, call: CallId, command: Command) -> LineId {
         let line = self.lines.line_for(&command);
         self.open_calls.push(OpenCall { call, line, was_duplicated: false });
         self.lines.update(line, |line| line.begin(call, Arc::new(command)));
+        line
     }
 
     /// Ends a call. Returns its line if that has just stopped being linearizable.
-    fn end(&mut self, call: CallId, event: CallEvent) -> Option<LineId> {
+    fn end(&mut self, call: CallId, event: CallEnd) -> Option<LineId> {
         let index = self.open_calls.iter().position(|open| open.call == call)?;
         let OpenCall { line, was_duplicated, .. } = self.open_calls.swap_remove(index);
         let event = event.unless_copied(was_duplicated);
@@ -227,31 +233,30 @@ impl History {
     }
 }
 
-/// Passes an event of a call to its line.
-fn carry_out(line: &mut Line<StoreModel>, call: CallId, event: &CallEvent) {
+/// Passes the end of a call to its line.
+fn carry_out(line: &mut Line<StoreModel>, call: CallId, event: &CallEnd) {
     match event {
-        CallEvent::Begins(command) => line.begin(call, command.clone()),
-        CallEvent::Answered(response) => match ExpectedAnswer::from_response(response) {
+        CallEnd::Answered(response) => match ExpectedAnswer::from_response(response) {
             Some(expected) => line.answer(call, &expected),
             None => line.lose(call),
         },
-        CallEvent::Refused => line.withdraw(call),
-        CallEvent::Lost => line.lose(call),
+        CallEnd::Refused => line.withdraw(call),
+        CallEnd::Lost => line.lose(call),
     }
 }
 
-impl CallEvent<'_> {
-    fn of(outcome: &Outcome) -> CallEvent<'_> {
+impl CallEnd<'_> {
+    fn of(outcome: &Outcome) -> CallEnd<'_> {
         match outcome {
-            Outcome::Answered(response) => CallEvent::Answered(response),
-            Outcome::NotLeader | Outcome::Busy => CallEvent::Refused,
-            Outcome::Unknown => CallEvent::Lost,
+            Outcome::Answered(response) => CallEnd::Answered(response),
+            Outcome::NotLeader | Outcome::Busy => CallEnd::Refused,
+            Outcome::Unknown => CallEnd::Lost,
         }
     }
 
     /// Treats a refusal as an unknown outcome if the request was duplicated. `true-refusals` checks that case.
     fn unless_copied(self, copied: bool) -> Self {
-        if copied && matches!(self, CallEvent::Refused) { CallEvent::Lost } else { self }
+        if copied && matches!(self, CallEnd::Refused) { CallEnd::Lost } else { self }
     }
 }
 

@@ -5,25 +5,22 @@
 //! and the open calls that have already taken effect in it. Each answer removes the worlds in which it is wrong. If
 //! none is left, the history isn't linearizable.
 //!
-//! A *lost* call, one that ended without an answer, stays open forever. If two worlds have the same state and one
-//! used only a subset of the other's lost calls, the other is dropped. Otherwise every lost call would double the
-//! worlds.
+//! A call whose answer is known makes far fewer worlds than one that is still *pending*. So the worlds stay a little
+//! behind the history, until the calls that overlap have ended. The events that they haven't processed are the *backlog*.
 //!
-//! The problem is NP-complete, so the number of worlds is limited. A line that exceeds the limit falls *behind*: it
-//! only records events, and retries later when known answers let it prune. If that fails too, it searches for a
-//! single order ([`recorded`](super::recorded)), and finally reports *not decided*.
+//! The problem is NP-complete, so the work is limited. `slices.rs` divides it, and counts it in steps, not in time, so
+//! a verdict is the same on every machine. If the steps don't suffice, the verdict is *not decided*.
 
-mod catch_up;
+mod slices;
 mod worlds;
 
-use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::Arc;
 
 use super::recorded::Lookahead;
 use super::sparse_table::SparseTable;
-use catch_up::CatchUp;
-use worlds::{OpenCall, World, WorldSet, worlds_after_answer};
+use slices::Progress;
+use worlds::{OpenCall, Outcome, Worlds};
 
 /// The sequential specification of an object.
 pub trait Model: Clone + Debug {
@@ -62,54 +59,52 @@ pub enum Verdict {
 #[derive(Clone, Debug)]
 pub struct Line<M: Lookahead> {
     verdict: Verdict,
-    /// The open and the lost calls.
-    open_calls: Vec<OpenCall<M>>,
-    worlds: Vec<World<M>>,
-    budget: usize,
-    /// An additional limit on the steps of each search for an order.
-    steps: usize,
+    /// Whether `verdict` is a decision about all events so far.
+    is_decided: bool,
     /// The latest state that was the only one possible.
     certain: Arc<M::State>,
     /// The events since `certain`, including the start of each call that was open then.
     events: SparseTable<CallEvent<M>, EVENT_CHUNK>,
     count: u64,
-    /// `None` if the line isn't behind.
-    behind: Option<CatchUp<M>>,
+    /// The pending calls with the positions of their starts, oldest first.
+    pending: Vec<(CallId, u64)>,
+    worlds: Worlds<M>,
+    /// The number of events that `worlds` has processed.
+    processed: u64,
+    progress: Progress<M>,
+    /// The maximum number of worlds that are explored for one answer.
+    budget: usize,
+    /// An additional limit on the steps of each search for an order.
+    steps: usize,
 }
 
 /// A recorded event of a call.
 #[derive(Clone, Debug)]
 enum CallEvent<M: Model> {
-    Begins(CallId, Arc<M::Call>),
-    Answered(CallId, M::Answer),
-    Withdrawn(CallId),
-    Lost(CallId),
+    /// The call's outcome is filled in when the call ends.
+    Begins(OpenCall<M>),
+    Answered(CallId),
 }
-
-/// The budget for finding one order: a fixed number of steps, and a number per event.
-const SEARCH_STEPS: (usize, usize) = (20_000, 20);
 
 /// The chunk size for recorded events. It is small because there are many lines with few events each.
 const EVENT_CHUNK: usize = 8;
-
-/// The maximum number of events that a line records while it is behind.
-const MAX_EVENTS: u64 = 100_000;
 
 impl<M: Lookahead> Line<M> {
     /// Creates a line for an object in `state`. `budget` limits the worlds explored for one answer.
     pub fn new(state: M::State, budget: usize) -> Line<M> {
         let state = Arc::new(state);
-        let world = World { state: state.clone(), done: BTreeMap::new(), spent: Vec::new() };
         Line {
             verdict: Verdict::Linearizable,
-            open_calls: Vec::new(),
-            worlds: vec![world],
-            budget,
-            steps: usize::MAX,
+            is_decided: true,
+            worlds: Worlds::new(state.clone()),
             certain: state,
             events: SparseTable::default(),
             count: 0,
-            behind: None,
+            pending: Vec::new(),
+            processed: 0,
+            progress: Progress::new(),
+            budget,
+            steps: usize::MAX,
         }
     }
 
@@ -118,177 +113,121 @@ impl<M: Lookahead> Line<M> {
         Line { budget: self.budget.min(steps), steps, ..self }
     }
 
-    /// Returns the latest verdict. If the line is behind, it is that of the last attempt.
+    /// Returns the latest verdict. If very many calls overlap, it may be about an earlier moment.
     pub fn verdict(&self) -> Verdict {
         self.verdict
     }
 
     /// Returns whether any verdict on this line may be another than *linearizable*.
     pub(super) fn is_doubtful(&self) -> bool {
-        self.verdict != Verdict::Linearizable || self.behind.is_some()
+        self.verdict != Verdict::Linearizable || !self.is_decided
     }
 
-    /// Returns an up-to-date verdict, searching if the line is behind.
-    pub fn verdict_now(&self) -> Verdict {
-        self.verdict_after(self.usual_steps())
-    }
-
-    /// Returns the verdict after searching at most `steps` steps.
-    pub fn verdict_after(&self, steps: usize) -> Verdict {
-        match self.behind {
-            Some(_) if self.verdict != Verdict::NotLinearizable => {
-                self.search_order(steps).err().unwrap_or(Verdict::Linearizable)
-            }
-            _ => self.verdict,
-        }
-    }
-
-    fn usual_steps(&self) -> usize {
-        (SEARCH_STEPS.0 + SEARCH_STEPS.1 * self.count as usize).min(self.steps)
-    }
-
-    /// Returns the state, if only one is possible, and the calls that may still happen in it.
-    pub fn certain(&self) -> Option<(&M::State, impl Iterator<Item = CallId>)> {
-        let calls = || self.open_calls.iter().map(|call| call.id);
-        self.is_certain().then(|| (&*self.worlds[0].state, calls()))
+    /// Returns the state and the lost calls that may still happen in it. Returns `None` if several states are possible, or
+    /// if a call is pending.
+    pub fn certain(&self) -> Option<(&M::State, impl Iterator<Item = (CallId, &Arc<M::Call>)>)> {
+        let state = self.find_certain_state().filter(|_| self.pending.is_empty())?;
+        Some((&**state, self.worlds.open_calls().iter().map(|open| (open.id, &open.call))))
     }
 
     /// Records the start of a call.
     pub fn begin(&mut self, id: CallId, call: Arc<M::Call>) {
-        self.begin_with_answer(id, call, None);
-    }
-
-    fn begin_with_answer(&mut self, id: CallId, call: Arc<M::Call>, known_answer: Option<M::Answer>) {
-        self.record_event(CallEvent::Begins(id, call.clone()));
-        self.open_calls.push(OpenCall { id, call, lost: false, known_answer });
+        if self.verdict == Verdict::NotLinearizable {
+            return;
+        }
+        let call = OpenCall { id, call, outcome: None };
+        if self.processed == self.count {
+            self.worlds.open(call.clone());
+            self.processed += 1;
+        }
+        self.record_event(CallEvent::Begins(call));
     }
 
     /// Records the answer to a call.
     pub fn answer(&mut self, id: CallId, answer: &M::Answer) {
-        self.process_answer(id, answer);
-        self.retry_if_due();
-    }
-
-    /// Removes the worlds in which an answer is wrong, or falls behind.
-    fn process_answer(&mut self, id: CallId, answer: &M::Answer) {
-        self.record_event(CallEvent::Answered(id, answer.clone()));
-        let alone = self.open_calls.len() == 1;
-        let call = self.open_calls.iter().find(|call| call.id == id);
-        let keeps_up = self.behind.is_none() && self.verdict == Verdict::Linearizable;
-        if let Some(call) = call.filter(|_| keeps_up) {
-            match &mut self.worlds[..] {
-                // A call that overlaps no other one happens now: there is nothing to search.
-                [world] if alone && world.done.is_empty() && M::by_itself(&world.state).next().is_none() => {
-                    if M::step(Arc::make_mut(&mut world.state), &call.call) != *answer {
-                        self.set_worlds(Vec::new());
-                    }
-                }
-                _ => match worlds_after_answer(&self.worlds, &self.open_calls, (id, answer), self.budget) {
-                    Some(worlds) => self.set_worlds(worlds),
-                    None => {
-                        self.verdict = Verdict::NotDecided;
-                        self.behind = Some(CatchUp::new());
-                    }
-                },
-            }
-        }
-        self.forget(id);
-        self.drop_old_events();
+        self.end(id, Outcome::Answered { rank: self.count, answer: Arc::new(answer.clone()) });
     }
 
     /// Ends a call that is known not to have happened.
     pub(crate) fn withdraw(&mut self, id: CallId) {
-        self.record_event(CallEvent::Withdrawn(id));
-        self.forget(id);
-        if self.verdict == Verdict::Linearizable && self.behind.is_none() {
-            let worlds = std::mem::take(&mut self.worlds);
-            self.set_worlds(worlds.into_iter().filter(|world| !world.done.contains_key(&id)).collect());
-        }
+        self.end(id, Outcome::Withdrawn);
     }
 
     /// Ends a call without an answer. It may take effect at any time, or never.
     pub fn lose(&mut self, id: CallId) {
-        self.record_event(CallEvent::Lost(id));
-        let Some(call) = self.open_calls.iter_mut().find(|call| call.id == id) else { return };
-        call.lost = true;
-        let read = M::reads_only(&call.call);
-        if read {
-            self.forget(id); // No answer can depend on whether it happened.
+        self.end(id, Outcome::Lost);
+    }
+
+    fn end(&mut self, id: CallId, outcome: Outcome<M>) {
+        let index = self.pending.iter().position(|(pending, _)| *pending == id);
+        let Some(index) = index.filter(|_| self.verdict != Verdict::NotLinearizable) else { return };
+        let (_, start) = self.pending.remove(index);
+        if let Some(CallEvent::Begins(call)) = self.events.slot(start) {
+            call.outcome = Some(outcome.clone());
         }
-        let mut reached = WorldSet::new();
-        for mut world in std::mem::take(&mut self.worlds) {
-            if world.done.remove(&id).is_some() && !read {
-                world.spend(id);
-            }
-            reached.add(&world);
+        if let Outcome::Answered { .. } = outcome {
+            self.record_event(CallEvent::Answered(id));
         }
-        self.worlds = reached.into_worlds();
+        self.worlds.learn(id, outcome);
+        self.run_slice();
+        self.drop_old_events();
     }
 
     /// Merges another line into this one, because a call uses both objects.
     pub fn join(&mut self, other: Line<M>, join: impl Fn(&M::State, &M::State) -> M::State) {
         self.verdict = self.verdict.max(other.verdict);
-        self.open_calls.extend(other.open_calls);
-        // The two lines were independent, so their events can simply be concatenated.
+        self.is_decided = self.is_decided && other.is_decided || self.verdict == Verdict::NotLinearizable;
         self.certain = Arc::new(join(&self.certain, &other.certain));
-        other.events.iter().for_each(|(_, event)| self.record_event(event.clone()));
-        if self.behind.is_some()
-            || other.behind.is_some()
-            || self.worlds.len() * other.worlds.len() > self.budget
-        {
-            self.verdict = self.verdict.max(Verdict::NotDecided);
-            self.behind = Some(CatchUp::new());
-            return;
+        self.progress.forget_attempts();
+        // The two lines were independent, so their events can be interleaved in any way. The processed ones come first.
+        let mut backlog = Vec::new();
+        let has_begun_again = self.processed == 0 && self.count > 0;
+        if has_begun_again || self.worlds.count() * other.worlds.count() > self.budget {
+            // Later answers may rule most combinations out, so the worlds begin again.
+            self.worlds = Worlds::new(self.certain.clone());
+            self.processed = 0;
+        } else {
+            self.worlds.join(&other.worlds, join);
+            backlog.extend(self.events.from(self.processed).map(|(_, event)| event.clone()));
+            self.pending.truncate(self.count_pending_in_worlds());
+            self.count = self.processed;
+            self.processed += other.processed;
         }
-        let left = std::mem::take(&mut self.worlds);
-        let pairs = left.iter().flat_map(|left| other.worlds.iter().map(move |right| (left, right)));
-        self.worlds = pairs.map(|(left, right)| left.combined_with(right, &join)).collect();
-    }
-
-    fn forget(&mut self, id: CallId) {
-        self.open_calls.retain(|call| call.id != id);
-    }
-
-    fn set_worlds(&mut self, worlds: Vec<World<M>>) {
-        self.worlds = worlds;
-        if self.worlds.is_empty() {
-            self.verdict = Verdict::NotLinearizable;
-        }
-        // A lost call that took effect in every world needs no more tracking.
-        let first = self.worlds.first().map(|world| world.spent.clone()).unwrap_or_default();
-        for id in first {
-            if self.worlds.iter().all(|world| world.spent.binary_search(&id).is_ok()) {
-                self.worlds.iter_mut().for_each(|world| world.spent.retain(|spent| *spent != id));
-                self.forget(id);
-            }
+        for event in other.events.iter().map(|(_, event)| event.clone()).chain(backlog) {
+            self.record_event(event);
         }
     }
 
-    fn is_certain(&self) -> bool {
-        let certain = |world: &World<M>| world.done.is_empty() && world.spent.is_empty();
-        self.behind.is_none()
-            && self.verdict == Verdict::Linearizable
-            && matches!(&self.worlds[..], [world] if certain(world))
+    fn count_pending_in_worlds(&self) -> usize {
+        self.pending.partition_point(|(_, start)| *start < self.processed)
+    }
+
+    fn find_certain_state(&self) -> Option<&Arc<M::State>> {
+        let has_kept_up = self.processed == self.count && self.verdict == Verdict::Linearizable;
+        self.worlds.only_state().filter(|_| has_kept_up)
     }
 
     fn record_event(&mut self, event: CallEvent<M>) {
-        if self.count <= MAX_EVENTS {
-            *self.events.slot(self.count) = Some(event);
-            self.count += 1;
+        if let CallEvent::Begins(OpenCall { id, outcome: None, .. }) = &event {
+            self.pending.push((*id, self.count));
         }
+        *self.events.slot(self.count) = Some(event);
+        self.count += 1;
     }
 
     /// Drops the recorded events once only one state is possible. An idle line keeps none, because each keyframe of a
     /// recording holds every line.
     fn drop_old_events(&mut self) {
-        let is_due = self.open_calls.is_empty() || self.count > 2 * self.open_calls.len() as u64 + 4;
-        if is_due && self.is_certain() {
-            self.open_calls.shrink_to_fit();
-            self.certain = self.worlds[0].state.clone();
-            (self.events, self.count) = (SparseTable::default(), 0);
-            for OpenCall { id, call, .. } in self.open_calls.clone() {
-                self.record_event(CallEvent::Begins(id, call));
-            }
+        let open = self.worlds.open_calls().len() as u64;
+        let is_due = open == 0 || self.count > 2 * open + 4;
+        let Some(state) = self.find_certain_state().filter(|_| is_due) else { return };
+        self.certain = state.clone();
+        (self.events, self.count, self.processed) = (SparseTable::default(), 0, open);
+        self.pending = Vec::new();
+        self.progress.forget_attempts();
+        self.worlds.shrink_to_fit();
+        for call in self.worlds.open_calls().to_vec() {
+            self.record_event(CallEvent::Begins(call));
         }
     }
 }

@@ -76,7 +76,7 @@ impl Model for StoreModel {
     }
 }
 
-/// No lookahead: one answer says too little about a state of several keys.
+/// No sights: one answer says too little about a state of several keys.
 impl Lookahead for StoreModel {
     type Sight = ();
 
@@ -98,6 +98,17 @@ impl Lookahead for StoreModel {
 
     fn changed_nothing(command: &Command, answer: &ExpectedAnswer) -> bool {
         written_keys(command, answer).is_empty()
+    }
+
+    fn ignores(command: &Command, answer: Option<&ExpectedAnswer>, earlier: &Command) -> bool {
+        let Command::Set { key: written, value, ttl: None } = earlier else { return false };
+        match (command, answer) {
+            (Command::Set { key, .. }, _) => key == written,
+            (Command::Get { key }, Some(ExpectedAnswer::Found(found))) => {
+                key == written && found.as_ref() != Some(value)
+            }
+            _ => false,
+        }
     }
 }
 

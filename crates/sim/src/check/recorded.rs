@@ -15,6 +15,7 @@ mod smallest;
 
 use super::linearize::Model;
 pub use lookahead::Lookahead;
+pub(super) use lookahead::keep_noticeable;
 pub(super) use search::final_state;
 pub use search::order;
 pub use smallest::smallest;

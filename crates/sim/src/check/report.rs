@@ -3,8 +3,9 @@
 //! One fault is often seen many times: a corrupt store differs at every later index. So each violation has a key, and
 //! only the first with that key is kept.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use rpds::RedBlackTreeMapSync;
 
 use super::finding::Finding;
 use super::invariants::{Invariant, Violation};
@@ -18,7 +19,9 @@ pub(super) type FaultKey = (u64, u64);
 pub(super) struct Report {
     event: EventId,
     at: Time,
-    faults: BTreeSet<(Invariant, FaultKey)>,
+    /// Each violation with its index in the list. Clones share all that they have in common.
+    by_fault: RedBlackTreeMapSync<(Invariant, FaultKey), (usize, Violation)>,
+    /// Clones share the list only until one of them adds to it, so a keyframe keeps none.
     violations: Arc<Vec<Violation>>,
 }
 
@@ -36,18 +39,39 @@ impl Report {
         (self.event, self.at) = (event.id, event.at);
     }
 
-    pub fn violations(&self) -> &[Violation] {
+    pub fn violations(&self) -> &Arc<Vec<Violation>> {
         &self.violations
+    }
+
+    pub fn is_violated(&self, invariant: Invariant) -> bool {
+        let first = self.by_fault.range((invariant, (0, 0))..).next();
+        first.is_some_and(|((found, _), _)| *found == invariant)
+    }
+
+    /// Drops the list of violations. Call [`Report::restore_list`] before anything else.
+    pub fn drop_list(&mut self) {
+        if !self.violations.is_empty() {
+            self.violations = Arc::default();
+        }
+    }
+
+    pub fn restore_list(&mut self) {
+        let mut list = vec![None; self.by_fault.size()];
+        for (index, violation) in self.by_fault.values() {
+            list[*index] = Some(violation);
+        }
+        self.violations = Arc::new(list.into_iter().flatten().cloned().collect());
     }
 
     /// Adds a violation unless its fault is already known.
     #[cold]
     #[inline(never)]
     pub fn add(&mut self, invariant: Invariant, fault: FaultKey, found: impl FnOnce() -> ViolationDetails) {
-        if self.faults.insert((invariant, fault)) {
+        if !self.by_fault.contains_key(&(invariant, fault)) {
             let ViolationDetails { servers, index, terms, finding } = found();
             let (event, at) = (self.event, self.at);
             let violation = Violation { invariant, event, at, servers, index, terms, finding };
+            self.by_fault.insert_mut((invariant, fault), (self.violations.len(), violation.clone()));
             Arc::make_mut(&mut self.violations).push(violation);
         }
     }

@@ -1,5 +1,7 @@
 //! The frame that a player hands to the page, and the player's memory limit.
 
+use std::sync::Arc;
+
 use crate::check::{Verdict, Violation};
 use crate::figures::Figures;
 use crate::sim::cluster::Cluster;
@@ -10,7 +12,7 @@ use crate::sim::event::Event;
 pub struct Frame {
     pub cluster: Cluster,
     /// The invariants violated so far.
-    pub violations: Vec<Violation>,
+    pub violations: Arc<Vec<Violation>>,
     /// The verdict on the clients' history.
     pub linearizable: Verdict,
     /// The statistics so far.

@@ -22,7 +22,8 @@ pub(super) struct Keyframe {
     pub latest_event: Option<Event>,
 }
 
-/// A cluster with its machines in a list. A `BTreeMap` has room for eleven, which would be a fifth of a keyframe.
+/// A cluster with its checker packed, and its machines in a list. A `BTreeMap` has room for eleven, which would be a fifth
+/// of a keyframe.
 #[derive(Clone, Debug)]
 pub(super) struct PackedCluster {
     rest: CheckedCluster,
@@ -33,12 +34,14 @@ impl PackedCluster {
     pub fn of(checked: &CheckedCluster) -> PackedCluster {
         let mut rest = checked.clone();
         let machines = take(&mut rest.cluster.machines).into_iter().collect();
+        rest.witness.pack();
         PackedCluster { rest, machines }
     }
 
     pub fn unpack(self) -> CheckedCluster {
         let mut checked = self.rest;
         checked.cluster.machines.extend(self.machines);
+        checked.witness.unpack();
         checked
     }
 }

@@ -184,7 +184,7 @@ impl Player {
     pub fn frame(&self) -> Rc<Frame> {
         let draw = || {
             let cluster = self.checked.cluster.clone();
-            let violations = self.checked.witness.violations().to_vec();
+            let violations = self.checked.witness.share_violations();
             let linearizable = self.checked.witness.history().verdict();
             let figures = self.figures.clone();
             Rc::new(Frame {

@@ -45,14 +45,8 @@ impl Player {
             Statement::Ask { client, .. } => Some(client),
             _ => None,
         };
-        let scene = Scene {
-            cluster: &self.checked.cluster,
-            violations: self.checked.witness.violations(),
-            history: self.checked.witness.history(),
-            deeds: &StatementEffects::default(),
-            asker: (0..self.executed_statements).rev().find_map(|place| asker(&self.recording.acts[place])),
-        };
-        scene.check(condition).is_ok()
+        let asker = (0..self.executed_statements).rev().find_map(|place| asker(&self.recording.acts[place]));
+        Scene::new(&self.checked, &StatementEffects::default(), asker).holds(condition)
     }
 
     /// Checks the conditions again, except during a `settle`, which counts as one step.

@@ -13,12 +13,12 @@ mod writes;
 pub use replies::format_outcome;
 pub use writes::SentWrite;
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Reply};
-use crate::check::history::History;
-use crate::check::{Invariant, Verdict, Violation};
+use crate::check::{CheckedCluster, Invariant, InvariantChecker, Verdict, Violation};
 use crate::raft::ServerId;
 use crate::raft::rules::{Rule, Rules};
 use crate::raft::server::Server;
@@ -34,21 +34,28 @@ use crate::sim::watch::WatchEvent;
 #[derive(Clone, Debug, Default)]
 pub struct StatementEffects {
     /// The messages sent, lost ones and copies included.
-    pub sent: Vec<Arc<Packet>>,
+    sent: Vec<Arc<Packet>>,
+    /// The latest count of messages, which a wait continues after each event.
+    count: RefCell<Option<SentCount>>,
     /// The rules that decided something, and where.
     pub fired: BTreeSet<(Rule, ServerId)>,
     /// Why the statement was refused, if it was.
     pub refused: Option<String>,
 }
 
+/// How many of the first `examined` messages match a pattern.
+#[derive(Clone, Debug)]
+struct SentCount {
+    pattern: Pattern,
+    examined: usize,
+    matching: u64,
+}
+
 /// Everything that a condition can refer to.
 #[derive(Clone, Copy, Debug)]
 pub struct Scene<'a> {
     pub cluster: &'a Cluster,
-    /// The invariants violated so far.
-    pub violations: &'a [Violation],
-    /// The clients' history.
-    pub history: &'a History,
+    pub witness: &'a InvariantChecker,
     /// The effects of the latest statement other than `expect`.
     pub deeds: &'a StatementEffects,
     /// The client of the latest operation.
@@ -59,6 +66,11 @@ pub struct Scene<'a> {
 type ClaimResult = Result<String, String>;
 
 impl StatementEffects {
+    /// Creates the effects of a statement before its first event.
+    pub fn new(refused: Option<String>) -> StatementEffects {
+        StatementEffects { refused, ..StatementEffects::default() }
+    }
+
     /// Records the effects of an event under these rules.
     pub fn record_event(&mut self, event: &Event, rules: Rules) {
         // A message injected with `send` does not count as sent.
@@ -73,16 +85,65 @@ impl StatementEffects {
             self.sent.push(packet.clone());
         }
     }
+
+    /// Returns the number of messages that match a pattern. If the pattern stays the same, each is examined only once.
+    fn count_sent(&self, pattern: &Pattern) -> u64 {
+        let mut count = self.count.borrow_mut();
+        count.take_if(|count| count.pattern != *pattern);
+        let count =
+            count.get_or_insert_with(|| SentCount { pattern: pattern.clone(), examined: 0, matching: 0 });
+        count.matching +=
+            self.sent[count.examined..].iter().filter(|packet| pattern.fits(packet)).count() as u64;
+        count.examined = self.sent.len();
+        count.matching
+    }
+}
+
+impl<'a> Scene<'a> {
+    pub fn new(
+        checked: &'a CheckedCluster,
+        deeds: &'a StatementEffects,
+        asker: Option<ClientId>,
+    ) -> Scene<'a> {
+        Scene { cluster: &checked.cluster, witness: &checked.witness, deeds, asker }
+    }
 }
 
 impl Scene<'_> {
     /// Checks a condition. The error says what was found instead.
     pub fn check(&self, condition: &Condition) -> Result<(), String> {
         match (self.check_claim(&condition.claim), condition.negated) {
-            (Ok(_), false) | (Err(_), true) => Ok(()),
-            (Err(found), false) => Err(found),
-            (Ok(found), true) => Err(format!("{found}, expected not")),
+            (Ok(_), false) | (Err(_), true) => {}
+            // No violation is reported, but the verdict may still find one.
+            (Ok(_), true) if condition.claim == Claim::Linearizable => {}
+            (Err(found), false) => return Err(found),
+            (Ok(found), true) => return Err(format!("{found}, expected not")),
         }
+        let Some(needed) = find_needed_verdict(condition) else { return Ok(()) };
+        match self.witness.history().verdict_now() {
+            verdict if verdict == needed => Ok(()),
+            Verdict::Linearizable => Err("the history is linearizable, expected not".into()),
+            Verdict::NotDecided => {
+                Err("linearizability could not be decided: too many operations at once".into())
+            }
+            Verdict::NotLinearizable => Err("the history is not linearizable".into()),
+        }
+    }
+
+    /// Returns whether a condition is known to hold. This is for asking after every event: unlike [`Scene::check`], it
+    /// lists no messages, and doesn't search for an order of the clients' calls.
+    pub fn holds(&self, condition: &Condition) -> bool {
+        let Ok(claim) = self.resolve_leader(&condition.claim) else { return condition.negated };
+        let is_true = match &*claim {
+            Claim::Sent(pattern, count) => is_enough(self.deeds.count_sent(pattern), *count),
+            Claim::Told(client, expected) => self.was_told(*client, expected),
+            Claim::Violated(invariant) => self.witness.violated(*invariant),
+            Claim::Linearizable => !condition.negated,
+            other => self.check_claim(other).is_ok(),
+        };
+        is_true != condition.negated
+            && find_needed_verdict(condition)
+                .is_none_or(|needed| self.witness.history().verdict_after(0) == needed)
     }
 
     fn check_claim(&self, claim: &Claim) -> ClaimResult {
@@ -108,11 +169,14 @@ impl Scene<'_> {
                 None => Err("it was not refused".into()),
             },
             Claim::Safe => self
-                .violations
+                .witness
+                .violations()
                 .first()
                 .map_or(Ok("no invariant is broken".into()), |v| Err(describe_violation(v))),
             Claim::Violated(invariant) => self.check_violated(*invariant),
-            Claim::Linearizable => self.check_linearizable(),
+            Claim::Linearizable => self
+                .find_violation(Invariant::Linearizability)
+                .map_or(Ok("no wrong answer is known".into()), |violation| Err(violation.text())),
         }
     }
 
@@ -186,13 +250,18 @@ impl Scene<'_> {
 
     /// Checks the watch events that a client received.
     fn check_watch_events(&self, id: ClientId, expected: &[ExpectedWatchEvent]) -> ClaimResult {
-        let events = self.cluster.clients.get(&id).map(|client| &client.heard);
-        let events: Vec<&WatchEvent> =
-            events.iter().flat_map(|events| events.iter().map(Arc::as_ref)).collect();
-        let found = format!("{id} was told {}", watch_events::format_events(events.iter().copied()));
-        let fits = events.len() == expected.len()
-            && events.iter().zip(expected).all(|(one, e)| watch_events::matches(one, e));
-        if fits { Ok(found) } else { Err(found) }
+        let found = format!("{id} was told {}", watch_events::format_events(self.list_watch_events(id)));
+        if self.was_told(id, expected) { Ok(found) } else { Err(found) }
+    }
+
+    fn was_told(&self, id: ClientId, expected: &[ExpectedWatchEvent]) -> bool {
+        let mut events = self.list_watch_events(id);
+        expected.iter().all(|one| events.next().is_some_and(|event| watch_events::matches(event, one)))
+            && events.next().is_none()
+    }
+
+    fn list_watch_events(&self, id: ClientId) -> impl Iterator<Item = &WatchEvent> {
+        self.cluster.clients.get(&id).into_iter().flat_map(|client| client.heard.iter().map(Arc::as_ref))
     }
 
     /// Returns the outcome of the client's latest operation, or `None` if it is pending.
@@ -208,17 +277,18 @@ impl Scene<'_> {
     }
 
     fn check_sent(&self, pattern: &Pattern, count: Option<(Comparison, u64)>) -> ClaimResult {
-        let number = self.deeds.sent.iter().filter(|packet| pattern.fits(packet)).count() as u64;
-        let (comparison, expected) = count.unwrap_or((Comparison::AtLeast, 1));
+        let number = self.deeds.count_sent(pattern);
         let found = match number {
             0 => format!("no such message was sent; sent were {}", self.describe_sent()),
             1 => "1 such message was sent".into(),
             number => format!("{number} such messages were sent"),
         };
-        match (comparison.orders(&number, &expected), count) {
+        match (is_enough(number, count), count) {
             (true, _) => Ok(found),
             (false, None) => Err(found),
-            (false, Some(_)) => Err(format!("{found}, expected {}{expected}", sign(comparison))),
+            (false, Some((comparison, expected))) => {
+                Err(format!("{found}, expected {}{expected}", sign(comparison)))
+            }
         }
     }
 
@@ -251,8 +321,7 @@ impl Scene<'_> {
     }
 
     fn check_violated(&self, invariant: Invariant) -> ClaimResult {
-        let this = self.violations.iter().find(|violation| violation.invariant == invariant);
-        match (this, self.violations.first()) {
+        match (self.find_violation(invariant), self.witness.violations().first()) {
             (Some(violation), _) => Ok(describe_violation(violation)),
             (None, None) => Err(format!("{} holds so far", invariant.id())),
             (None, Some(other)) => {
@@ -261,16 +330,27 @@ impl Scene<'_> {
         }
     }
 
-    fn check_linearizable(&self) -> ClaimResult {
-        let broken =
-            self.violations.iter().find(|violation| violation.invariant == Invariant::Linearizability);
-        match (broken, self.history.verdict_now()) {
-            (Some(violation), _) => Err(violation.text()),
-            (None, Verdict::Linearizable) => Ok("the history is linearizable".into()),
-            (None, Verdict::NotDecided) => Err("it could not be decided: too many operations at once".into()),
-            (None, Verdict::NotLinearizable) => Err("the history is not linearizable".into()),
-        }
+    fn find_violation(&self, invariant: Invariant) -> Option<&Violation> {
+        self.witness.violations().iter().find(|violation| violation.invariant == invariant)
     }
+}
+
+/// Returns the verdict on the clients' history that a condition needs; `None` if any will do. An undecided history has
+/// no reported violation, so without this it would pass for a linearizable one.
+fn find_needed_verdict(condition: &Condition) -> Option<Verdict> {
+    match (&condition.claim, condition.negated) {
+        (Claim::Linearizable | Claim::Safe, false) | (Claim::Violated(Invariant::Linearizability), true) => {
+            Some(Verdict::Linearizable)
+        }
+        (Claim::Linearizable, true) => Some(Verdict::NotLinearizable),
+        _ => None,
+    }
+}
+
+/// Returns whether a number of messages meets a `count`. Without one, there must be a message.
+fn is_enough(number: u64, count: Option<(Comparison, u64)>) -> bool {
+    let (comparison, expected) = count.unwrap_or((Comparison::AtLeast, 1));
+    comparison.orders(&number, &expected)
 }
 
 /// Maximum number of message kinds listed.
@@ -297,4 +377,25 @@ fn list_servers(ids: &[ServerId]) -> String {
 /// Returns the sign of a comparison, or nothing for equality.
 fn sign(comparison: Comparison) -> String {
     if comparison == Comparison::Is { String::new() } else { comparison.to_string() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fixture;
+
+    #[test]
+    fn a_wait_examines_each_sent_message_once() {
+        let player = fixture::play("run 1s");
+        let mut effects = StatementEffects::default();
+        player.events().iter().for_each(|event| effects.record_event(event, Rules::default()));
+        let of_kind = |kind| Pattern::Fits { between: None, kind, fields: Vec::new() };
+        let votes = effects.count_sent(&of_kind(Some("RequestVote")));
+        let all = effects.count_sent(&of_kind(None));
+        assert!(0 < votes && votes < all && all == effects.sent.len() as u64);
+        // A count that goes on keeps this mistake, and one that begins again doesn't.
+        effects.count.borrow_mut().as_mut().unwrap().matching = 0;
+        effects.sent.push(effects.sent[0].clone());
+        assert_eq!(effects.count_sent(&of_kind(None)), 1);
+    }
 }

@@ -26,6 +26,12 @@ pub trait Target {
     /// Checks a condition. Returns what was found instead; `None` if it holds.
     fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption>;
 
+    /// Returns whether a condition is known to hold. A wait asks this after every event, so a target that has a faster way
+    /// should replace it.
+    fn holds(&mut self, condition: &Condition) -> Result<bool, Interruption> {
+        Ok(self.find_mismatch(condition)?.is_none())
+    }
+
     /// Plays all events up to a time, and advances the clock to it. A target that has a faster way may replace this.
     fn run_to(&mut self, time: Time) -> Result<(), Interruption> {
         while self.next_at().is_some_and(|at| at <= time) {
@@ -89,14 +95,27 @@ pub fn interpret<'a>(target: &mut dyn Target, line: &'a Line) -> Result<Verdict<
     }
 }
 
+/// Returns what is left of a line that was paused after this time and this number of events.
+pub fn shorten(mut line: Line, elapsed: Micros, events: u64) -> Line {
+    if let Line::Run(span) = &mut line {
+        *span = Micros(span.0 - elapsed.0);
+    } else if let Line::RunUntil { within, .. } = &mut line {
+        *within = Some(Micros(within.unwrap_or(DEFAULT_TIME_LIMIT).0 - elapsed.0));
+    } else if let Line::Step(count) = &mut line {
+        *count -= events;
+    }
+    line
+}
+
 fn run_until(
     target: &mut dyn Target,
     condition: &Condition,
     within: Micros,
 ) -> Result<Verdict<'static>, Interruption> {
     let end = target.now() + within;
-    while let Some(found) = target.find_mismatch(condition)? {
+    while !target.holds(condition)? {
         if target.next_at().is_none_or(|at| at > end) {
+            let Some(found) = target.find_mismatch(condition)? else { break };
             target.run_to(end)?;
             return Ok(Verdict::Late(found));
         }

@@ -206,7 +206,7 @@ impl Session {
     /// Records that a line was refused for a mistake, before it reached the cluster.
     pub fn refuse(&mut self, error: super::error::Error) -> LineResult {
         let why = LineRefusal::Mistake(error.problem);
-        self.deeds = StatementEffects { refused: Some(why.to_string()), ..StatementEffects::default() };
+        self.deeds = StatementEffects::new(Some(why.to_string()));
         LineResult::Refused(why)
     }
 
@@ -238,14 +238,7 @@ impl Session {
 
     /// Returns the state on which conditions are evaluated.
     pub fn scene(&self) -> Scene<'_> {
-        let watched = self.checked();
-        Scene {
-            cluster: &watched.cluster,
-            violations: watched.witness.violations(),
-            history: watched.witness.history(),
-            deeds: &self.deeds,
-            asker: self.asker,
-        }
+        Scene::new(self.checked(), &self.deeds, self.asker)
     }
 
     pub fn now(&self) -> Time {

@@ -12,10 +12,12 @@ use crate::features::commands::queue::state::{Waiting, WaitingId};
 use crate::features::commands::transcript::state::Transcript;
 use crate::model::layout::Tool;
 use crate::raft::{ServerId, Time};
+use crate::recording::Author;
+use crate::script::Line;
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::ClientId;
+use crate::sim::statement::{ClientId, Statement};
 use crate::timeline::Timeline;
-use crate::timeline::last_statement::LastStatement;
+use crate::timeline::last_statement::{KnownEffects, LastStatement};
 
 /// What the page knows about commands besides the recording. The queue and the output belong to the open branch.
 #[derive(Clone, Default)]
@@ -35,7 +37,9 @@ pub struct Commands {
     pub(super) asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.
     pub(super) mistake: Option<Mistake>,
-    /// The typed and pasted texts that wait for the end of a far seek, oldest first.
+    /// The command whose line the timeline's job plays, if that is `Job::Line`.
+    pub(super) unfinished: Option<Rc<RunningCommand>>,
+    /// The typed and pasted texts that wait for the end of a far seek or of that line, oldest first.
     pub(super) postponed: Vec<Rc<PostponedLines>>,
     /// How often the visitor has entered a line.
     pub(super) submissions: usize,
@@ -218,12 +222,27 @@ pub struct RunnableLines {
     pub kept_from: Option<usize>,
 }
 
+/// What *Commands* lists as one command, with what its lines have prepared so far.
+#[derive(Clone)]
+pub(super) struct RunningCommand {
+    pub text: String,
+    pub spelling: String,
+    pub author: Author,
+    /// The lines that are left: any number of statements, or one other line.
+    pub lines: Vec<Line>,
+    pub slot: Slot,
+    pub statements: Vec<Statement>,
+    pub has_passed_time: bool,
+    /// What an unfinished line has seen in its earlier slices; `None` before the first.
+    pub effects: Option<KnownEffects>,
+}
+
 /// The rest of a text, which waits until a far seek has arrived, as the `kill` of `run 300s; kill S1` does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PostponedLines {
     pub lines: Vec<PlannedLine>,
-    /// The time at which the lines are to run.
-    pub at: Time,
+    /// The time at which the lines are to run; `None` until the unfinished line before them has succeeded.
+    pub at: Option<Time>,
     pub progress: PasteProgress,
     /// Whether the lines join the undo step of the lines before them.
     pub step_scope: StepScope,

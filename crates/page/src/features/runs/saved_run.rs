@@ -19,12 +19,13 @@ pub fn write(run: &Run) -> String {
     capture(run).to_file()
 }
 
-/// Returns all that is stored of a run.
+/// Returns all that is stored of a run. An unfinished seek counts as arrived, so that it goes on when the run is opened.
 pub fn capture(run: &Run) -> SavedRun {
+    let now = run.timeline.destination();
     let open = SavedBranch {
         recording: run.timeline.player().recording().clone(),
-        end: run.timeline.latest(),
-        now: run.timeline.moment(),
+        end: run.timeline.latest().max(now.at),
+        now,
         origin: run.timeline.player().origin(),
         waiting: capture_queue(run.commands.queue()),
     };

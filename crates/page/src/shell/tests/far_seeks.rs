@@ -1,8 +1,8 @@
-//! Tests seeks that take several frames, on a device so slow that each slice is as short as it can be.
+//! Tests seeks and lines that take several frames, on a device so slow that each slice is as short as it can be.
 
 use std::cell::Cell;
 
-use super::{new_model, statements};
+use super::{list_errors, new_model, statements};
 use crate::diagram::Level;
 use crate::features::branches::state::BranchAction;
 use crate::features::commands::action::Command;
@@ -11,6 +11,7 @@ use crate::features::history::scrubbing::HistoryAction;
 use crate::model::action::{Action, TimeAction};
 use crate::model::msg::Msg;
 use crate::raft::Time;
+use crate::script::{LineResult, Session, parse_line};
 use crate::shell::model::Model;
 use crate::shell::update::apply as update;
 
@@ -84,6 +85,54 @@ fn a_refused_line_after_a_far_run_keeps_the_run_and_the_rest() {
     assert_eq!((statements(&model), model.run().timeline.now()), (vec!["kill S4".to_string()], FAR));
     assert_eq!(model.place.screen.field.input, "resume S5\nkill S3");
     assert!(model.run().commands.mistake().unwrap().reason.contains("S5"));
+}
+
+#[test]
+fn a_long_line_takes_several_frames_and_ends_where_it_ends_in_a_script() {
+    let lines = [
+        "run until S1 term=999 within 30s",
+        "run until sent count>=3500 within 60s",
+        "step 5000",
+        "at 30s kill S1",
+    ];
+    for text in lines {
+        let mut model = open_slow_page();
+        let setup = model.run().timeline.player().recording().setup.clone();
+        let mut script = Session { setup, ..Session::default() };
+        script.begin();
+        let result = script.run_line(&parse_line(text).unwrap().unwrap(), &mut |_, _| {});
+
+        enter(&mut model, text);
+        assert!(model.run().timeline.is_seeking_far(), "{text}");
+        assert!(model.run().timeline.player().timeline().last().0 < 4_000, "{text}");
+        arrive(&mut model);
+        let end = (script.now(), script.scene().cluster.events_now());
+        assert_eq!(model.run().timeline.player().time_and_event_count(), end, "{text}");
+        assert_eq!(list_errors(&model, 0).len(), usize::from(result != LineResult::Done), "{text}");
+    }
+}
+
+#[test]
+fn lines_after_a_long_wait_run_only_if_it_succeeds() {
+    for (count, is_stopped, runs) in [(3_500, false, true), (3_500, true, false), (99_999, false, false)] {
+        let mut model = open_slow_page();
+        enter(&mut model, &format!("run until sent count>={count} within 60s; kill S5"));
+        if is_stopped {
+            update(&mut model, TimeAction::PlayOrPause);
+        }
+        arrive(&mut model);
+        assert_eq!(list_times(&model), Vec::from_iter(runs.then_some(model.run().timeline.now())));
+        assert_eq!(model.place.screen.field.input, if runs { "" } else { "kill S5" });
+    }
+}
+
+#[test]
+fn the_second_half_of_a_wait_for_a_new_leader_waits_for_the_first() {
+    let mut model = open_slow_page();
+    enter(&mut model, "set heartbeat=5ms; run until leader; run until new leader");
+    assert!(model.run().timeline.is_seeking_far());
+    arrive(&mut model);
+    assert_eq!(model.place.screen.field.input, "run until leader");
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn run_in_library(text: &str) -> Outcome {
     let (session, acts) = run_case(&script, &script.cases[0], &mut report, &mut NoObserver);
     let recording = Recording { setup: session.setup.clone(), acts: acts.into_iter().collect() };
     let failures = Vec::from_iter(report.failures.into_iter().map(|it| (it.error.line, it.error.message())));
-    (recording, session.now(), describe_wrong_lines(&failures), session.scene().violations.len())
+    (recording, session.now(), describe_wrong_lines(&failures), session.scene().witness.violations().len())
 }
 
 fn read_outcome(model: &Model, failures: Option<String>) -> Outcome {

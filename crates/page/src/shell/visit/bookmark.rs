@@ -91,7 +91,7 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
     let is_in_real_past = matches!(page.role, Role::Live)
         && run.timeline.player().recording().is_real()
         && !run.timeline.tracks_real_time();
-    let Moment { at, after } = run.timeline.moment();
+    let Moment { at, after } = run.timeline.destination();
     Bookmark {
         typed: if bookmark.typed.is_empty() {
             run.commands.print_postponed()
@@ -107,7 +107,7 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
             branch: run.branches.open,
             at,
             after,
-            latest: run.timeline.latest(),
+            latest: run.timeline.latest().max(at),
         }),
         has_only_auto_write: run.guide.has_only_auto_write(),
         script: run.script.as_deref().map(write_script),
@@ -290,7 +290,7 @@ fn restore_playhead(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Boo
         branches::change(run, role, cx, BranchAction::Open(branch));
         let now = Moment { at, after };
         let latest = latest.max(run.timeline.latest());
-        if (now, latest) != (run.timeline.moment(), run.timeline.latest()) {
+        if (now, latest) != (run.timeline.destination(), run.timeline.latest()) {
             run.timeline.restore(now, latest);
         }
     } else {

@@ -8,13 +8,14 @@ use std::sync::Arc;
 
 use rpds::RedBlackTreeMapSync;
 
+use super::recent::RecentSteps;
 use crate::check::linearize::{Line, Verdict};
 use crate::check::model::{State, StoreModel};
 use crate::check::sparse_table::SparseTable;
 use crate::store::{Bytes, Command};
 
 /// The maximum number of worlds explored for one answer. Beyond it the verdict is *not decided*.
-pub(super) const BUDGET: usize = 4_000;
+const BUDGET: usize = 4_000;
 
 /// The number of a line. It stays valid when the line is joined with another.
 pub(super) type LineId = u64;
@@ -37,9 +38,17 @@ pub(super) struct Lines {
 /// A node of a union-find forest.
 #[derive(Clone, Debug)]
 enum Slot {
-    /// A line, and the number of lines that it was joined from.
-    Line(Arc<Line<StoreModel>>, usize),
+    Line(Arc<Group>),
     JoinedWith(LineId),
+}
+
+/// What is known of one group of keys.
+#[derive(Clone, Debug)]
+struct Group {
+    line: Line<StoreModel>,
+    /// The number of lines that it was joined from.
+    size: usize,
+    recent: RecentSteps,
 }
 
 impl Lines {
@@ -57,19 +66,28 @@ impl Lines {
 
     /// Returns the worst verdict that `judge` gives any line.
     pub fn verdict(&self, judge: &dyn Fn(&Line<StoreModel>) -> Verdict) -> Verdict {
-        self.doubtful.iter().map(|id| judge(self.find(*id).1)).max().unwrap_or(Verdict::Linearizable)
+        self.doubtful.iter().map(|id| judge(&self.find(*id).1.line)).max().unwrap_or(Verdict::Linearizable)
     }
 
     /// Changes a line. Returns whether that has just stopped it from being linearizable.
     pub fn update(&mut self, id: LineId, change: impl FnOnce(&mut Line<StoreModel>)) -> bool {
         let id = self.find(id).0;
-        let Some(Slot::Line(line, _)) = self.slots.slot(id) else { unreachable!("`find` returns a line") };
-        let line = Arc::make_mut(line);
+        let line = &mut self.group_mut(id).line;
         let was_broken = line.verdict() == Verdict::NotLinearizable;
         change(line);
         let (is_broken, is_doubtful) = (line.verdict() == Verdict::NotLinearizable, line.is_doubtful());
         self.set_doubtful(id, is_doubtful);
         is_broken && !was_broken
+    }
+
+    pub fn recent_steps(&self, id: LineId) -> &RecentSteps {
+        &self.find(id).1.recent
+    }
+
+    /// Adds the history's step number `step` to a line's recent ones. Returns the line's previous step, if any.
+    pub fn add_step(&mut self, id: LineId, step: u64) -> Option<u64> {
+        let Group { line, recent, .. } = self.group_mut(id);
+        recent.add(step, line)
     }
 
     /// Returns whether a key that a call has used belongs to this line.
@@ -122,36 +140,46 @@ impl Lines {
 
     fn add_line(&mut self, state: State) -> LineId {
         let line = Line::new(state, BUDGET).within(self.steps);
-        *self.slots.slot(self.next_id) = Some(Slot::Line(line.into(), 1));
+        *self.slots.slot(self.next_id) =
+            Some(Slot::Line(Group { line, size: 1, recent: RecentSteps::default() }.into()));
         self.next_id += 1;
         self.next_id - 1
     }
 
     /// Joins two lines. The slot of the smaller one points to the larger one, which keeps the chains of slots short.
     fn join(&mut self, one: LineId, other: LineId) -> LineId {
-        let (one, first, first_size) = self.find(one);
-        let (other, second, second_size) = self.find(other);
+        let (one, first) = self.find(one);
+        let (other, second) = self.find(other);
         if one == other {
             return one;
         }
-        let mut line = first.clone();
-        line.join(second.clone(), State::union);
-        let (larger, smaller) = if first_size < second_size { (other, one) } else { (one, other) };
+        let (larger, smaller) = if first.size < second.size { (other, one) } else { (one, other) };
+        let second = self.find(smaller).1.clone();
+        let group = self.group_mut(larger);
+        group.line.join(second.line, State::union);
+        group.size += second.size;
+        group.recent.join(second.recent);
+        let is_doubtful = group.line.is_doubtful();
         self.set_doubtful(smaller, false);
-        self.set_doubtful(larger, line.is_doubtful());
+        self.set_doubtful(larger, is_doubtful);
         *self.slots.slot(smaller) = Some(Slot::JoinedWith(larger));
-        *self.slots.slot(larger) = Some(Slot::Line(line.into(), first_size + second_size));
         larger
     }
 
-    /// Follows the joins of a line. Returns the number, the line and the size of the slot that holds it now.
-    fn find(&self, mut id: LineId) -> (LineId, &Line<StoreModel>, usize) {
+    /// Follows the joins of a line. Returns the number and the group of the slot that holds it now.
+    fn find(&self, mut id: LineId) -> (LineId, &Group) {
         loop {
             match self.slots.get(id).expect("every line has a slot") {
-                Slot::Line(line, size) => return (id, line, *size),
+                Slot::Line(group) => return (id, group),
                 Slot::JoinedWith(other) => id = *other,
             }
         }
+    }
+
+    fn group_mut(&mut self, id: LineId) -> &mut Group {
+        let id = self.find(id).0;
+        let Some(Slot::Line(group)) = self.slots.slot(id) else { unreachable!("`find` returns a line") };
+        Arc::make_mut(group)
     }
 
     fn set_doubtful(&mut self, id: LineId, is_doubtful: bool) {

@@ -1,7 +1,9 @@
 use std::cell::Cell;
+use std::collections::BTreeMap;
 
 use rand_core::Rng;
 
+use super::slices::{MAX_SLICE_STEPS, STEPS_PER_CALL};
 use super::*;
 use crate::check::recorded::{Call, Calls, order};
 
@@ -111,11 +113,17 @@ fn the_verdict_after_each_answer_does_not_depend_on_the_budget() {
     assert!(verdicts[&Verdict::Linearizable] > 500 && verdicts[&Verdict::NotLinearizable] > 500);
 }
 
+/// Returns a line whose worlds have given up.
+fn line_that_is_behind() -> Line<Number> {
+    let mut line = Line::<Number>::new(0, 1);
+    run_together(&mut line, 0, &[(Operation::Set(1), Some(1)), (Operation::Set(0), Some(0))]);
+    assert!(line.processed < line.count);
+    line
+}
+
 #[test]
 fn a_line_that_is_behind_does_not_repeat_its_history_for_every_answer() {
-    let mut line = Line::<Number>::new(0, 4000);
-    run_together(&mut line, 0, &[(Operation::Set(0), Some(0)); 50]);
-    assert!(line.behind.is_some());
+    let mut line = line_that_is_behind();
     STEPS.set(0);
     (1..=100).for_each(|n| run_together(&mut line, n.into(), &[(Operation::Increment, Some(n))]));
     assert_eq!((line.verdict(), STEPS.get()), (Verdict::Linearizable, 100));
@@ -123,8 +131,7 @@ fn a_line_that_is_behind_does_not_repeat_its_history_for_every_answer() {
 
 #[test]
 fn a_wrong_guess_at_a_checkpoint_costs_only_a_step_back() {
-    let mut line = Line::<Number>::new(0, 4000);
-    run_together(&mut line, 0, &[(Operation::Set(0), Some(0)); 50]);
+    let mut line = line_that_is_behind();
     STEPS.set(0);
     for round in 1..=100 {
         run_together(&mut line, 2 * round, &[(Operation::Set(1), Some(1)), (Operation::Set(2), Some(2))]);
@@ -135,7 +142,7 @@ fn a_wrong_guess_at_a_checkpoint_costs_only_a_step_back() {
 }
 
 #[test]
-fn a_line_catches_up_although_it_is_never_idle() {
+fn a_line_is_decided_although_it_is_never_idle() {
     let mut line = Line::<Number>::new(0, 4000);
     (0..8).for_each(|client| line.begin((client, 0), Arc::new(Operation::Increment)));
     for round in 0..8 {
@@ -144,17 +151,50 @@ fn a_line_catches_up_although_it_is_never_idle() {
             line.begin((client, round + 1), Arc::new(Operation::Get));
         }
     }
-    assert!(line.behind.is_none());
     line.answer((0, 8), &7);
     assert_eq!(line.verdict(), Verdict::NotLinearizable);
 }
 
 #[test]
-fn worlds_that_cannot_fit_the_budget_are_not_explored() {
+fn equal_pending_calls_do_not_multiply_the_worlds() {
     let mut line = Line::<Number>::new(0, 4000);
     (0..50).for_each(|client| line.begin((client, 1), Arc::new(Operation::Increment)));
     line.answer((0, 1), &1);
-    assert_eq!((line.verdict(), STEPS.get()), (Verdict::Linearizable, 1));
+    assert_eq!(line.verdict(), Verdict::Linearizable);
+    assert!(STEPS.get() <= 100, "{} steps", STEPS.get());
+}
+
+#[test]
+fn the_worlds_do_not_wait_for_a_call_that_takes_long() {
+    for (seen, verdict) in [(3, Verdict::Linearizable), (0, Verdict::NotLinearizable)] {
+        let mut line = Line::<Number>::new(1, 4000);
+        line.begin((9, 0), Arc::new(Operation::Get));
+        (1..=500)
+            .for_each(|n| run_together(&mut line, n.into(), &[(Operation::Set(1 + n % 3), Some(1 + n % 3))]));
+        assert_eq!(line.processed, line.count);
+        line.answer((9, 0), &seen);
+        assert_eq!(line.verdict(), verdict);
+    }
+}
+
+#[test]
+fn a_history_that_is_too_hard_costs_a_slice_for_a_call_and_few_steps_on_average() {
+    let mut line = Line::<Number>::new(0, 4000);
+    let mut calls = Vec::from_iter((1..=20).map(|value| (Operation::Set(value), value)));
+    // No write explains this read, but only trying all orders of the writes shows that.
+    calls.push((Operation::Get, 99));
+    let rounds = 20;
+    for round in 0..rounds {
+        (0..).zip(&calls).for_each(|(client, (call, _))| line.begin((client, round), Arc::new(*call)));
+        for (client, (_, answer)) in (0..).zip(&calls) {
+            let before = STEPS.get();
+            line.answer((client, round), answer);
+            assert!(STEPS.get() - before <= 4 * MAX_SLICE_STEPS as u64, "{} steps", STEPS.get() - before);
+        }
+    }
+    let earned = MAX_SLICE_STEPS + rounds as usize * calls.len() * STEPS_PER_CALL;
+    assert!(STEPS.get() <= 4 * earned as u64, "{} steps", STEPS.get());
+    assert_eq!(line.verdict_after(0), Verdict::NotDecided);
 }
 
 #[test]

@@ -41,4 +41,26 @@ pub trait Lookahead: Model<Call: Ord> {
     fn may_show_in(_call: &Self::Call, _sight: &Self::Sight) -> bool {
         true
     }
+
+    /// Whether it is useless that `earlier` takes effect just before `call`, because `call` either overwrites it or
+    /// would get another answer. `answer` is `None` if it is unknown. `false` is only slower.
+    fn ignores(_call: &Self::Call, _answer: Option<&Self::Answer>, _earlier: &Self::Call) -> bool {
+        false
+    }
+}
+
+/// Returns the numbers of the `lost` calls that may matter to one of the calls that can come `next`, directly or through
+/// other lost calls.
+pub(crate) fn keep_noticeable<'a, M: Lookahead>(
+    mut next: Vec<(&'a M::Call, Option<&'a M::Answer>)>,
+    mut lost: Vec<(usize, &'a M::Call)>,
+) -> Vec<usize> {
+    let mut noticeable = Vec::new();
+    while let Some((call, answer)) = next.pop() {
+        for (number, earlier) in lost.extract_if(.., |(_, earlier)| !M::ignores(call, answer, earlier)) {
+            noticeable.push(number);
+            next.push((earlier, None));
+        }
+    }
+    noticeable
 }

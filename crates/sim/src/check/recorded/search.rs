@@ -5,7 +5,8 @@
 //! - Dead ends are cached by state and set of ordered calls.
 //! - A call that changed nothing and whose answer fits now is taken at once, without alternatives.
 //! - A state is dropped if some remaining answer can't be reached from it.
-//! - Lost calls are tried last, starting with one that explains an answer. Equal ones are used oldest first.
+//! - Lost calls are tried last, starting with one that explains an answer. Equal ones are used oldest first, and
+//!   none is tried that every possible next call ignores.
 //! - If only reads depend on the state, a lost call is used only if a remaining read can see its effect.
 //!
 //! Thousands of calls may overlap. So the few that end first are tried before the rest is listed, and calls that
@@ -14,7 +15,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::{Call, Calls, Lookahead};
+use super::{Call, Calls, Lookahead, keep_noticeable};
 use crate::check::linearize::{Model, Verdict};
 
 /// Searches for an order. Each call tried costs one unit of `budget`; if that runs out, the verdict is *not decided*.
@@ -279,13 +280,14 @@ impl<'a, M: Lookahead> Search<'a, M> {
     fn list_lost_steps(&self, deadline: usize, state: &Arc<M::State>) -> Vec<Step> {
         let begun =
             |lost: &LostCalls<M>| lost.start_times.get(lost.used).is_some_and(|begins| *begins < deadline);
-        let kinds = (0..self.lost.len()).filter(|kind| begun(&self.lost[*kind])).map(Step::Lost);
+        let lost = self.lost.iter().enumerate().filter(|(_, lost)| begun(lost));
+        let lost = lost.map(|(kind, lost)| (kind, lost.operation)).collect();
+        let next = || self.remaining().take_while(|index| self.answered[*index].begins <= deadline);
+        let answered =
+            next().map(|index| (self.answered[index].operation, Some(self.answered[index].answer)));
+        let kinds = keep_noticeable::<M>(answered.collect(), lost).into_iter().map(Step::Lost);
         let waits = |index: &usize| self.state_after(state, Step::Answered(*index)).is_none();
-        let waiting: Vec<usize> = self
-            .remaining()
-            .take_while(|index| self.answered[*index].begins < deadline)
-            .filter(waits)
-            .collect();
+        let waiting: Vec<usize> = next().filter(waits).collect();
         let later = kinds.filter_map(|step| Some((step, self.state_after(state, step)?)));
         let explains = |state: &Arc<M::State>| {
             waiting.iter().any(|p| self.state_after(state, Step::Answered(*p)).is_some())

@@ -1,9 +1,9 @@
 //! Lets the interpreter advance a session: at once, or in parts, so that the page can draw between them.
 
 use super::{EventCallback, LineResult, Session, Timed};
-use crate::raft::{Micros, Time};
-use crate::script::interpreter::{Interruption, Target, Verdict, interpret};
-use crate::script::line::{Claim, Condition, DEFAULT_TIME_LIMIT, Line};
+use crate::raft::Time;
+use crate::script::interpreter::{Interruption, Target, Verdict, interpret, shorten};
+use crate::script::line::{Claim, Condition, Line};
 use crate::words::format_time;
 
 /// Maximum number of events in one microsecond, as a guard against endless loops.
@@ -32,20 +32,12 @@ impl Session {
     }
 
     /// Runs the next part of an unfinished line. The parts together do what the whole line does.
-    pub fn continue_line(&mut self, mut rest: Line, acts: &mut Vec<Timed>, max_events: u64) -> LineProgress {
+    pub fn continue_line(&mut self, rest: Line, acts: &mut Vec<Timed>, max_events: u64) -> LineProgress {
         let began = self.now();
         if let Some(result) = self.run_part(&rest, acts, &mut |_, _| {}, max_events) {
             return LineProgress::Finished(result);
         }
-        let shorten = |span: Micros| Micros(span.0 - (self.now().0 - began.0));
-        if let Line::Run(span) = &mut rest {
-            *span = shorten(*span);
-        } else if let Line::RunUntil { within, .. } = &mut rest {
-            *within = Some(shorten(within.unwrap_or(DEFAULT_TIME_LIMIT)));
-        } else if let Line::Step(count) = &mut rest {
-            *count -= max_events;
-        }
-        LineProgress::Unfinished(Box::new(rest))
+        LineProgress::Unfinished(Box::new(shorten(rest, self.now() - began, max_events)))
     }
 
     pub(super) fn finish_line(
@@ -131,5 +123,9 @@ impl Target for Part<'_, '_> {
 
     fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption> {
         Ok(self.session.scene().check(condition).err())
+    }
+
+    fn holds(&mut self, condition: &Condition) -> Result<bool, Interruption> {
+        Ok(self.session.scene().holds(condition))
     }
 }

@@ -5,6 +5,7 @@ mod status;
 pub(crate) mod time;
 
 use std::mem::replace;
+use std::rc::Rc;
 
 use crate::features::branches;
 use crate::features::commands::apply;
@@ -12,7 +13,7 @@ use crate::features::commands::console::command::time::Rest;
 use crate::features::commands::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::features::commands::console::{mistakes, pasting};
 use crate::features::commands::named_clients::mentions;
-use crate::features::commands::state::{Commands, Help, Mistake};
+use crate::features::commands::state::{Commands, Help, Mistake, RunningCommand};
 use crate::features::commands::{self, EnteredLine, Manner, queue};
 use crate::features::lessons;
 use crate::features::lessons::requests;
@@ -35,6 +36,8 @@ use crate::script::{self, Error, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
 use crate::timeline::Timeline;
+use crate::timeline::job::{EVENTS_PER_BATCH, Job, MIN_FIRST_EVENTS, Slice};
+use crate::timeline::last_statement::{KnownEffects, MAX_STATEMENT_EVENTS};
 use crate::words::language::phrase;
 
 /// Where a line of text comes from, which decides how it is run.
@@ -175,13 +178,8 @@ enum Done {
     NewRun,
     Held,
     Help(String),
-}
-
-/// What the lines of one command have prepared.
-#[derive(Default)]
-struct Preparation {
-    statements: Vec<Statement>,
-    has_passed_time: bool,
+    /// This rest of the line goes on in the next frame.
+    Unfinished(Line),
 }
 
 /// Runs the lines that `text` stands for.
@@ -207,6 +205,7 @@ fn run_parsed(
     if lines.len() == 1 {
         return run_command(run, role, cx, text, spelling, lines, exact);
     }
+    run.timeline.end_line();
     let mut result = Ok(());
     for line in lines {
         let text = match &line {
@@ -216,7 +215,11 @@ fn run_parsed(
             }
             other => other.to_string(),
         };
-        result = result.and(run_command(run, role, cx, &text, &text, vec![line], exact));
+        if run.timeline.line_limit().is_some() {
+            pasting::postpone_line(&mut run.commands, text);
+        } else {
+            result = result.and(run_command(run, role, cx, &text, &text, vec![line], exact));
+        }
     }
     result
 }
@@ -231,18 +234,56 @@ fn run_command(
     lines: Vec<Line>,
     Entrance { author, manner, .. }: Entrance,
 ) -> Result<(), String> {
-    let slot = run.commands.find_end_of_output(&run.timeline);
-    let mut prepared = Preparation::default();
+    let command = RunningCommand {
+        text: text.into(),
+        spelling: spelling.into(),
+        author,
+        lines,
+        slot: run.commands.find_end_of_output(&run.timeline),
+        statements: Vec::new(),
+        has_passed_time: false,
+        effects: None,
+    };
+    run_slice(run, role, cx, command, manner)
+}
+
+/// Does one frame's part of the line that is the timeline's job. Once it has succeeded, the postponed lines have their turn.
+pub(crate) fn continue_line(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    run.timeline.end_line();
+    let Some(command) = run.commands.unfinished.take() else { return };
+    // The transcript shows a failure.
+    let result = run_slice(run, role, cx, Rc::unwrap_or_clone(command), Manner::Exact);
+    if result.is_ok() && run.timeline.line_limit().is_none() {
+        let end = run.timeline.seek_goal().unwrap_or(run.timeline.now());
+        run.commands.postponed.iter_mut().for_each(|lines| Rc::make_mut(lines).at = Some(end));
+    }
+}
+
+/// Runs a command. If its line needs more than a slice, the rest becomes the timeline's job.
+fn run_slice(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    mut command: RunningCommand,
+    manner: Manner,
+) -> Result<(), String> {
+    let lines = std::mem::take(&mut command.lines);
     let mut done = None;
     for line in &lines {
-        done = Some(perform(run, role, cx, line, &mut prepared));
+        done = Some(perform(run, role, cx, line, &mut command));
     }
     let Some(done) = done else { return Ok(()) };
-    let Preparation { statements, has_passed_time } = prepared;
+    if let Ok(Done::Unfinished(rest)) = done {
+        let limit = time::find_limit(&rest, run.timeline.player().now());
+        run.timeline.set_job(Some(Job::Line { limit }));
+        run.commands.unfinished = Some(Rc::new(RunningCommand { lines: vec![rest], ..command }));
+        return Ok(());
+    }
+    let RunningCommand { text, spelling, author, slot, statements, has_passed_time, .. } = command;
     if !statements.is_empty() {
         let is_settling = matches!(statements[..], [Statement::Settle(_)]);
-        let mut line = EnteredLine { has_passed_time, ..EnteredLine::of_text(statements, author, text) };
-        line.text = line.text.map(|_| spelling.into());
+        let mut line = EnteredLine { has_passed_time, ..EnteredLine::of_text(statements, author, &text) };
+        line.text = line.text.map(|_| spelling);
         commands::execute(run, role, cx, line, manner)?;
         // A fault that is due acts right after a statement, unless the lines count their events.
         if let [Line::At { time, nth: Some(nth), .. }] = lines[..]
@@ -254,14 +295,14 @@ fn run_command(
         return Ok(());
     }
     let reply = match &done {
-        Ok(Done::NewRun) => return Ok(()),
+        Ok(Done::NewRun | Done::Unfinished(_)) => return Ok(()),
         Ok(Done::TimePassed) => CommandReply::None,
         Ok(Done::Held) => CommandReply::Remark(phrase!("console.holds").to_string()),
         Ok(Done::Help(_)) => CommandReply::Done,
         Err(why) if has_passed_time => CommandReply::PartlyRefused(why.clone()),
         Err(why) => CommandReply::Refused(why.clone()),
     };
-    run.output_mut().add_command(slot, Unrecorded::of_text(author, text, reply));
+    run.output_mut().add_command(slot, Unrecorded::of_text(author, &text, reply));
     if let Done::Help(help) = done? {
         run.print(LineContent::Help(help));
     }
@@ -315,36 +356,47 @@ pub(crate) fn expects_refusal(text: &str) -> bool {
     parse_lines(text).is_ok_and(|lines| lines.first().is_some_and(Line::expects_refusal))
 }
 
-/// Does what a line says, except that its statement is only added to `prepared`.
+/// Does what a line says, except that its statement is only added to `command`.
 fn perform(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
     line: &Line,
-    prepared: &mut Preparation,
+    command: &mut RunningCommand,
 ) -> Result<Done, String> {
     admit(run, role, cx, line)?;
-    lessons::consequence::finish_delivery(&mut run.timeline);
-    if run.timeline.is_seeking_far() && !matches!(line, Line::Run(_) | Line::Help(_)) {
-        run.timeline.complete_seek();
+    let is_continued = command.effects.is_some();
+    if !is_continued {
+        begin_line(run, line);
     }
-    if matches!(line, Line::RunUntil { .. } | Line::Step(_) | Line::At { .. }) {
-        run.timeline.finish_seek();
-    }
-    if !matches!(line, Line::Expect(_) | Line::Help(_)) {
-        run.commands.begin_line(&run.timeline);
-    }
+    // An article asks for the result at once.
+    let can_wait = command.author != Author::Script;
+    let min_events = match (can_wait, is_continued) {
+        (false, _) => MAX_STATEMENT_EVENTS as u32,
+        (true, false) => MIN_FIRST_EVENTS,
+        (true, true) => EVENTS_PER_BATCH,
+    };
+    let slice = Slice::new(run.timeline.stopwatch(), min_events);
+    let mut effects =
+        command.effects.take().unwrap_or_else(|| KnownEffects::of(&run.commands.last_statement));
     let began = run.timeline.player().time_and_event_count();
-    let rest = time::pass(run, role, cx, line);
-    prepared.has_passed_time |= run.timeline.player().time_and_event_count() != began;
+    let rest = time::pass(run, role, cx, line, slice, &mut effects);
+    command.has_passed_time |= run.timeline.player().time_and_event_count() != began;
     let line = match rest? {
         Rest::Nothing => return Ok(Done::TimePassed),
         Rest::Held => return Ok(Done::Held),
         Rest::Due(line) => line,
+        Rest::Unfinished(rest) if can_wait => {
+            command.effects = Some(effects);
+            return Ok(Done::Unfinished(rest));
+        }
+        Rest::Unfinished(_) => {
+            return Err(phrase!("console.many_events", n = MAX_STATEMENT_EVENTS).to_string());
+        }
     };
     match line {
         Line::Act(statement) => {
-            prepared.statements.push(statement.clone());
+            command.statements.push(statement.clone());
             Ok(Done::TimePassed)
         }
         Line::Cluster(servers) => start_new_run(run, role, cx, resized_setup(&run.timeline, *servers)),
@@ -358,6 +410,24 @@ fn perform(
         Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { .. } | Line::Expect(_) => {
             unreachable!() // the interpreter runs these lines
         }
+    }
+}
+
+/// Ends whatever still moves the playhead, as far as a new line needs that.
+fn begin_line(run: &mut Run, line: &Line) {
+    lessons::consequence::finish_delivery(&mut run.timeline);
+    if matches!(line, Line::Help(_)) {
+        return;
+    }
+    run.timeline.end_line();
+    if run.timeline.is_seeking_far() && !matches!(line, Line::Run(_)) {
+        run.timeline.complete_seek();
+    }
+    if matches!(line, Line::RunUntil { .. } | Line::Step(_) | Line::At { .. }) {
+        run.timeline.finish_seek();
+    }
+    if !matches!(line, Line::Expect(_)) {
+        run.commands.begin_line(&run.timeline);
     }
 }
 

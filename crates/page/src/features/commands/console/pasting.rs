@@ -219,7 +219,7 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance:
     }
     let mut texts = std::mem::take(&mut run.commands.postponed);
     let mut mistake = None;
-    if texts.first().is_some_and(|first| first.at != run.timeline.now()) {
+    if texts.first().is_some_and(|first| first.at != Some(run.timeline.now())) {
         mistake = Some(Mistake::new(None, phrase!("paste.interrupted").to_string()));
     }
     while mistake.is_none() && !texts.is_empty() {
@@ -250,6 +250,18 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance:
     }
 }
 
+/// Lets a line wait for the unfinished one, which the same text stands for.
+pub(crate) fn postpone_line(commands: &mut Commands, text: String) {
+    let lines = vec![PlannedLine { number: 1, part: 0, text, note: None }];
+    let progress = PasteProgress { row_count: 1, command_count: 1, ..PasteProgress::default() };
+    commands.postponed.push(Rc::new(PostponedLines {
+        lines,
+        at: None,
+        progress,
+        step_scope: StepScope::Empty,
+    }));
+}
+
 /// Runs lines until one fails, and returns its position. The lines that meet a far seek are postponed.
 fn run_lines(
     run: &mut Run,
@@ -262,7 +274,8 @@ fn run_lines(
     // A paste is one undo step, unless its own `undo` needs a step for each line.
     let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
     for (index, line) in lines.iter().enumerate() {
-        if let Some(at) = run.timeline.seek_goal().filter(|_| run.timeline.is_seeking_far()) {
+        if run.timeline.is_seeking_far() {
+            let at = run.timeline.seek_target().map(|target| target.at);
             let step_scope = if index == 0 { StepScope::Empty } else { run.branches.step_scope };
             let rest = PostponedLines { lines: lines[index..].into(), at, progress, step_scope };
             run.commands.postponed.push(Rc::new(rest));

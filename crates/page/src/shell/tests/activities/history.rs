@@ -213,3 +213,22 @@ fn back_ends_the_presenter_view_where_it_began() {
         assert!(tab.has_left_site);
     }
 }
+
+#[test]
+fn a_long_run_that_is_left_on_its_way_goes_on_after_back() {
+    let end = crate::raft::Time(200_000_000);
+    let mut tab = Tab::open("");
+    run(&mut tab, "kill S5");
+    run(&mut tab, "run 200s");
+    // The first time, the run is being played. The second time, it is being replayed.
+    for _ in 0..2 {
+        assert!(tab.model.run().timeline.now() < end);
+        tab.click_link("#logs=1/1/1");
+        tab.go_back();
+        assert_eq!(tab.model.run().timeline.seek_goal(), Some(end));
+    }
+    while tab.model.run().timeline.job().is_some() {
+        tab.send(Msg::Frame(16_000.0));
+    }
+    assert_eq!(tab.model.run().timeline.now(), end);
+}

@@ -7,35 +7,38 @@ use crate::model::context::Context;
 use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::Moment;
-use crate::script::interpreter::{Interruption, Target, Verdict, interpret};
+use crate::script::condition::Scene;
+use crate::script::interpreter::{Interruption, Target, Verdict, interpret, shorten};
 use crate::script::line::Condition;
 use crate::script::{Line, LineRefusal};
-use crate::timeline::last_statement::MAX_STATEMENT_EVENTS;
+use crate::timeline::job::Slice;
+use crate::timeline::last_statement::KnownEffects;
 use crate::timeline::{self, Timeline};
 use crate::words::language::phrase;
 
-/// The run during one line. Waiting commands run as soon as they are due.
+/// The run during one slice of a line. Waiting commands run as soon as they are due.
 struct Playhead<'a, 'b> {
     run: &'a mut Run,
     role: &'a mut Role,
     cx: &'a mut Context<'b>,
-    events_left: u64,
-    /// Whether the line only goes to a time, so that a long way may take several frames.
+    slice: Slice,
+    /// Whether the line only goes to a time, so that a seek may do the rest.
     may_arrive_later: bool,
-    /// What the latest check of a condition has found instead; `None` if it held, or if there was none.
-    mismatch: Option<String>,
+    effects: &'a mut KnownEffects,
 }
 
-/// What is left of a line after its time has passed.
+/// What is left of a line after a slice of its time has passed.
 pub(super) enum Rest<'a> {
     Nothing,
     /// It was an expectation that holds.
     Held,
     /// This has to run now.
     Due(&'a Line),
+    /// More time has to pass, as this line says.
+    Unfinished(Line),
 }
 
-/// Lets the time pass that a line asks for, and checks its condition.
+/// Lets the time pass that a line asks for, as far as the slice reaches, and checks its condition.
 ///
 /// # Errors
 ///
@@ -45,33 +48,31 @@ pub(super) fn pass<'a>(
     role: &mut Role,
     cx: &mut Context,
     line: &'a Line,
+    slice: Slice,
+    effects: &mut KnownEffects,
 ) -> Result<Rest<'a>, String> {
     if matches!(line, Line::Step(_)) {
         run.timeline.pause_to_look();
     }
     let may_arrive_later = matches!(line, Line::Run(_) | Line::At { nth: None, line: None, .. });
-    let (verdict, mismatch) = timeline::jump(run, |run| {
-        let events_left = MAX_STATEMENT_EVENTS;
-        let mut playhead = Playhead { run, role, cx, events_left, may_arrive_later, mismatch: None };
+    let (verdict, elapsed, played) = timeline::jump(run, |run| {
+        let mut playhead = Playhead { run, role, cx, slice, may_arrive_later, effects };
+        let began = playhead.now();
         let verdict = interpret(&mut playhead, line);
         if matches!(line, Line::RunUntil { .. }) {
             playhead.run.timeline.expire_caption();
         }
-        (verdict, playhead.mismatch)
+        (verdict, playhead.now() - began, playhead.slice.played())
     });
-    match (verdict, mismatch) {
-        (Ok(Verdict::Passed), _) => Ok(Rest::Nothing),
-        (Err(Interruption::Paused), None) => {
-            Err(phrase!("console.many_events", n = MAX_STATEMENT_EVENTS).to_string())
-        }
-        (Ok(Verdict::Held(_)), _) => Ok(Rest::Held),
-        (Ok(Verdict::Due(line)), _) => Ok(Rest::Due(line)),
-        (Ok(Verdict::NotHeld(found)), _) => Err(phrase!("console.fails", found = found).to_string()),
-        (Ok(Verdict::Late(found)), _) | (Err(Interruption::Paused), Some(found)) => {
-            Err(phrase!("console.late", found = found).to_string())
-        }
-        (Err(Interruption::Failed(why)), _) => Err(why),
-        (Ok(Verdict::Refused(refusal)), _) => {
+    match verdict {
+        Ok(Verdict::Passed) => Ok(Rest::Nothing),
+        Ok(Verdict::Held(_)) => Ok(Rest::Held),
+        Ok(Verdict::Due(line)) => Ok(Rest::Due(line)),
+        Err(Interruption::Paused) => Ok(Rest::Unfinished(shorten(line.clone(), elapsed, played.into()))),
+        Ok(Verdict::NotHeld(found)) => Err(phrase!("console.fails", found = found).to_string()),
+        Ok(Verdict::Late(found)) => Err(phrase!("console.late", found = found).to_string()),
+        Err(Interruption::Failed(why)) => Err(why),
+        Ok(Verdict::Refused(refusal)) => {
             let why = match (refusal, line) {
                 // Unlike a script, the page can go back.
                 (LineRefusal::Past { .. }, Line::At { time, .. }) => {
@@ -82,6 +83,15 @@ pub(super) fn pass<'a>(
             run.commands.last_statement.refused = Some(why.clone());
             Err(why)
         }
+    }
+}
+
+/// Returns the time by which the rest of a line ends.
+pub(super) fn find_limit(rest: &Line, now: Time) -> Time {
+    match rest {
+        Line::Run(span) | Line::RunUntil { within: Some(span), .. } => now + *span,
+        Line::At { time, .. } => *time,
+        _ => now,
     }
 }
 
@@ -104,6 +114,21 @@ pub(crate) fn move_to(timeline: &mut Timeline, moment: Moment) {
     }
 }
 
+impl Playhead<'_, '_> {
+    /// Pays for one event, or pauses the line if the slice has ended.
+    fn count_event(&mut self) -> Result<(), Interruption> {
+        if self.slice.take(1) == 0 { Err(Interruption::Paused) } else { Ok(()) }
+    }
+
+    fn update_scene(&mut self, condition: &Condition) -> Scene<'_> {
+        self.effects.update_scene(
+            self.run.timeline.player(),
+            condition,
+            self.run.commands.last_statement.asker,
+        )
+    }
+}
+
 impl Target for Playhead<'_, '_> {
     fn now(&self) -> Time {
         self.run.timeline.seek_goal().unwrap_or(self.run.timeline.player().now())
@@ -118,8 +143,7 @@ impl Target for Playhead<'_, '_> {
     }
 
     fn step(&mut self) -> Result<bool, Interruption> {
-        self.events_left = self.events_left.checked_sub(1).ok_or(Interruption::Paused)?;
-
+        self.count_event()?;
         let has_played = self.run.timeline.play_event();
         commands::release_during_jump(self.run, self.role, self.cx);
         Ok(has_played)
@@ -130,19 +154,21 @@ impl Target for Playhead<'_, '_> {
     }
 
     fn find_mismatch(&mut self, condition: &Condition) -> Result<Option<String>, Interruption> {
-        self.mismatch = self.run.commands.last_statement.check(self.run.timeline.player(), condition).err();
-        Ok(self.mismatch.clone())
+        Ok(self.update_scene(condition).check(condition).err())
+    }
+
+    fn holds(&mut self, condition: &Condition) -> Result<bool, Interruption> {
+        Ok(self.update_scene(condition).holds(condition))
     }
 
     fn run_to(&mut self, time: Time) -> Result<(), Interruption> {
+        while commands::play_for_queue(self.run, self.role, self.cx, time) {
+            self.count_event()?;
+        }
+        while !self.may_arrive_later && !self.run.timeline.play_towards(time, 1) {
+            self.count_event()?;
+        }
         go_to(self.run, self.role, self.cx, time);
-        if self.may_arrive_later {
-            return Ok(());
-        }
-        self.run.timeline.complete_seek();
-        match self.run.timeline.seek_goal() {
-            Some(_) => Err(Interruption::Failed(phrase!("console.far").to_string())),
-            None => Ok(()),
-        }
+        Ok(())
     }
 }

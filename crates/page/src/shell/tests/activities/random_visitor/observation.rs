@@ -98,7 +98,7 @@ pub enum Job {
 impl Job {
     fn of(run: &PageRun) -> Option<Job> {
         run.timeline.job().map(|job| match job {
-            PageJob::Seek(_) => Job::Seek,
+            PageJob::Seek(_) | PageJob::Line { .. } => Job::Seek,
             PageJob::Skip(_) => Job::Skip,
             PageJob::FindStop(_) => Job::FindStop,
             PageJob::Compare => Job::Compare,
