@@ -5,6 +5,8 @@
 //   STARTER      the only script that the policy allows; it runs the loader
 //   #contents    JSON: the loader, the file's id, the address on which it opens, and the path and size of each packed file
 //   #packed      those files one after another, as one gzip stream in base64
+//
+// For a learning platform, it puts that file into a ZIP.
 import { download, isKept } from './start.js';
 
 const STARTER =
@@ -41,6 +43,10 @@ const MAX_REQUESTS = 6;
 const MAX_ATTEMPTS = 3;
 // The rest of the time goes into compressing.
 const SHARE_OF_READING = 0.85;
+// Browsers compress on the page's own thread, so the page gets a turn after each piece of this size.
+const PIECE_BYTES = 256 << 10;
+// The folder with the scripts of a learning platform's ZIP.
+const PACKAGE_FOLDER = 'scorm/';
 
 const decode = (bytes) => new TextDecoder().decode(bytes);
 const encode = (text) => new TextEncoder().encode(text);
@@ -148,9 +154,65 @@ function toBase64(bytes) {
   return btoa(text);
 }
 
-async function compress(files) {
-  const stream = new Blob([...files.values()]).stream().pipeThrough(new CompressionStream('gzip'));
-  return toBase64(new Uint8Array(await new Response(stream).arrayBuffer()));
+// Returns one gzip stream of several arrays of bytes.
+async function compress(parts) {
+  const whole = new Blob(parts);
+  let done = 0;
+  const pull = async (stream) => {
+    if (done >= whole.size) return stream.close();
+    // Reading a blob ends in a task of its own. Unlike a timer, that doesn't wait longer in a hidden tab.
+    stream.enqueue(new Uint8Array(await whole.slice(done, (done += PIECE_BYTES)).arrayBuffer()));
+  };
+  const packed = new ReadableStream({ pull }, { highWaterMark: 0 }).pipeThrough(new CompressionStream('gzip'));
+  return new Uint8Array(await new Response(packed).arrayBuffer());
+}
+
+// Returns the bytes of some numbers, each in this many bytes, with the lowest first.
+const toBytes = (size, ...numbers) =>
+  numbers.flatMap((it) => Array.from({ length: size }, (_, at) => (it >>> (8 * at)) & 0xff));
+
+// Returns a ZIP of pairs of a name and bytes. The sections are those of PKWARE's APPNOTE.TXT.
+async function writeArchive(files) {
+  const VERSION = 20;
+  const DEFLATE = 8;
+  const JANUARY_1_2000 = 0x2821;
+  const entries = [];
+  const directory = [];
+  let offset = 0;
+  for (const [path, bytes] of files) {
+    // Gzip has what a ZIP needs: a header of ten bytes, the deflated bytes, their CRC-32, and their size (RFC 1952).
+    const gzip = await compress([bytes]);
+    const data = gzip.subarray(10, -8);
+    const name = encode(path);
+    // The fields that both of a file's headers have. It has no flags, no time of day and no extra field.
+    const fields = [
+      ...toBytes(2, VERSION, 0, DEFLATE, 0, JANUARY_1_2000),
+      ...gzip.subarray(-8, -4),
+      ...toBytes(4, data.length, bytes.length),
+      ...toBytes(2, name.length, 0),
+    ];
+    // §4.3.7
+    const header = Uint8Array.of(...toBytes(4, 0x04034b50), ...fields, ...name);
+    entries.push(header, data);
+    // §4.3.12, without a comment or attributes.
+    directory.push(...toBytes(4, 0x02014b50), ...toBytes(2, VERSION), ...fields);
+    directory.push(...toBytes(2, 0, 0, 0), ...toBytes(4, 0, offset), ...name);
+    offset += header.length + data.length;
+  }
+  // §4.3.16
+  const counts = toBytes(2, 0, 0, files.length, files.length);
+  const end = [...toBytes(4, 0x06054b50), ...counts, ...toBytes(4, directory.length, offset), ...toBytes(2, 0)];
+  return new Uint8Array(await new Blob([...entries, Uint8Array.of(...directory, ...end)]).arrayBuffer());
+}
+
+// Returns a learning platform's ZIP, with the app's texts, the scripts among the page's files, and the one file.
+function writePackage(texts, files, page) {
+  const scripts = [...files].filter(([path]) => path.startsWith(PACKAGE_FOLDER));
+  return writeArchive([
+    ...Object.entries(texts).map(([name, text]) => [name, encode(text)]),
+    ...scripts.map(([path, bytes]) => [path.slice(PACKAGE_FOLDER.length), bytes]),
+    ['raftarium.html', page],
+  ]);
 }
 
 // Whatever a user has written comes into the markup only here: as an escaped title, and as JSON without any `<`.
@@ -177,7 +239,11 @@ function writeHtml(html, title, contents, packed) {
 
 // Returns the bytes of a file. `Contents` in crates/page/src/features/one_file.rs describes the first argument.
 // `onProgress` gets the share of the work that is done, from 0 to 1.
-export async function pack({ title, address = '', files: changes = {} }, onProgress = () => {}, source = findSource()) {
+export async function pack(
+  { title, address = '', files: changes = {}, package: texts = {} },
+  onProgress = () => {},
+  source = findSource(),
+) {
   const files = await gatherFiles(source, changes, onProgress);
   const contents = {
     // The app's version doesn't count, so that the same file from a later release finds the work that was done in this one.
@@ -186,5 +252,7 @@ export async function pack({ title, address = '', files: changes = {} }, onProgr
     sizes: [...files].map(([path, bytes]) => [path, bytes.length]),
     loader: decode(files.get('one-file.js')),
   };
-  return encode(writeHtml(decode(files.get('index.html')), title || 'Raftarium', contents, await compress(files)));
+  const packed = toBase64(await compress([...files.values()]));
+  const page = encode(writeHtml(decode(files.get('index.html')), title || 'Raftarium', contents, packed));
+  return Object.keys(texts).length > 0 ? writePackage(texts, files, page) : page;
 }

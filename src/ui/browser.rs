@@ -30,6 +30,7 @@ pub(crate) mod releases;
 pub(crate) mod run_files;
 pub(crate) mod site;
 pub(crate) mod storage;
+pub(crate) mod turns;
 pub(crate) mod worker;
 pub mod worker_side;
 mod zoom;

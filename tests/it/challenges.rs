@@ -10,6 +10,7 @@ use raftarium_course::lesson::course::Course;
 use raftarium_course::lesson::read::Sheet;
 use raftarium_course::lesson::verdict::verify_code;
 use raftarium_course::lesson::{Goal, Passage, Stage};
+use raftarium_sim::slices::finish;
 
 /// Each challenge with what its text says about the start, and what its hints and praise say about the solution's end.
 const CLAIMS: &[(&str, &str, &str)] = &[
@@ -134,7 +135,7 @@ fn a_code_for_a_goal_that_was_tightened_since_stays_valid_and_reaches_todays_goa
         let today = editions().find(|challenge| challenge.id == id).unwrap();
         let code = Code::read(text).unwrap();
         assert!(!code.is_for(today), "{id}");
-        let confirmed = verify_code(editions(), text).unwrap();
-        assert_eq!(code.confirm(today), Ok(confirmed.grade), "{id}");
+        let confirmed = finish(verify_code(editions(), text)).unwrap();
+        assert_eq!(finish(code.confirm(today)), Ok(confirmed.grade), "{id}");
     }
 }

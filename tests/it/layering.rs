@@ -28,6 +28,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("script", &["words", "check", "sim", "host"]),
     ("recording", &["script", "figures", "words", "check", "sim", "host"]),
     ("world", &["sim", "host"]),
+    ("slices", &[]),
     ("search", &[]),
     ("fuzz", &[]),
     ("compare", &[]),

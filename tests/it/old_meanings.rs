@@ -10,6 +10,7 @@ use raftarium_course::lesson::verdict::verify_code;
 use raftarium_course::lesson::{Challenge, Stage, parcel};
 use raftarium_sim::recording::link::Link;
 use raftarium_sim::recording::{Feed, Player};
+use raftarium_sim::slices::finish;
 
 use crate::invocation::{raftarium, text};
 
@@ -105,7 +106,7 @@ fn codes_for_a_lesson_in_an_old_link_are_valid_there_and_with_its_files() {
     let new = Code::new(&sheet.challenge, &stage.acts()[before..], stage.now()).print();
     for code in [specimen("own-code.txt"), new] {
         for course in &courses {
-            verify_code(course.editions(), &code).expect("a valid code");
+            finish(verify_code(course.editions(), &code)).expect("a valid code");
             check_digests(&course.challenges[0].challenge, &code);
         }
     }

@@ -19,7 +19,7 @@
 #![forbid(unsafe_code)]
 
 use raftarium_raft::raft;
-use raftarium_sim::{check, figures, recording, script, sim, store, words, world};
+use raftarium_sim::{check, figures, recording, script, sim, slices, store, words, world};
 
 pub mod compare;
 pub mod export;

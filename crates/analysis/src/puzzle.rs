@@ -11,7 +11,6 @@ mod practice;
 mod prefixes;
 mod reading;
 mod runs;
-mod slices;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -21,8 +20,9 @@ pub use future::{Fate, Safety};
 pub use past::Past;
 pub use practice::{Feedback, Guess, Puzzle};
 pub use runs::{Chapter, Run};
-pub use slices::run_slice;
 pub use table::{Log, Table, name};
+
+use crate::slices;
 
 /// The number of steps after which a search gives up.
 const MAX_STEPS: usize = 20_000;
@@ -43,7 +43,7 @@ impl Solution {
         slices::finish(Solution::search(table))
     }
 
-    /// Like [`Solution::of`], but pauses often. [`run_slice`] runs it.
+    /// Like [`Solution::of`], but pauses often. [`slices::run_slice`] runs it.
     pub async fn search(table: Table) -> Solution {
         let past = past::search(&table, past::MAX_LATER_TERMS).await;
         let mut solution = Solution { table, past, safety: None, failed_in_time: None };

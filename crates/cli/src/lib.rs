@@ -12,7 +12,7 @@ use raftarium_judge::{foreign, fuzz, histories};
 use raftarium_narration::{chart, diagram, why};
 use raftarium_raft::raft;
 use raftarium_server as service;
-use raftarium_sim::{check, figures, recording, script, sim, store, words, world};
+use raftarium_sim::{check, figures, recording, script, sim, slices, store, words, world};
 use raftarium_version as version;
 
 // Messages repeat what users, files and servers have said. These two macros hide those of the standard library in the whole

@@ -13,6 +13,6 @@ use raftarium_narration::story;
 use raftarium_raft::raft;
 #[cfg(feature = "texts")]
 use raftarium_sim::examples;
-use raftarium_sim::{check, facts, recording, script, sim, store, words};
+use raftarium_sim::{check, facts, recording, script, sim, slices, store, words};
 
 pub mod lesson;

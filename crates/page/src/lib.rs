@@ -16,7 +16,7 @@ use raftarium_course::lesson;
 use raftarium_narration::{chart, diagram, story, why};
 use raftarium_node::live;
 use raftarium_raft::raft;
-use raftarium_sim::{check, examples, facts, figures, recording, script, sim, store, words};
+use raftarium_sim::{check, examples, facts, figures, recording, script, sim, slices, store, words};
 
 pub mod base;
 pub mod features;

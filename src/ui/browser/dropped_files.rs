@@ -10,6 +10,7 @@ use yew::Callback;
 
 use crate::lesson::pasted::{MAX_FILE_BYTES, MAX_FILES, Obstacle, Rejection, Source, Unpacker};
 use crate::ui::browser::fetching::decode;
+use crate::ui::browser::turns::finish_in_turns;
 use crate::ui::browser::{document, run_files};
 use crate::ui::state::features::result_codes::state::MarksAction;
 use crate::ui::state::model::msg::Msg;
@@ -69,8 +70,10 @@ async fn open(files: Vec<File>, folders: Vec<(String, Members)>, send: Callback<
     let mut sources = Vec::new();
     if shows_marks || !is_one_text {
         for file in &files {
-            let bytes = read_bytes(file).await.map_err(Rejection::Unread);
-            let source = bytes.and_then(|bytes| Source::from_file(&file.name(), &bytes, decode));
+            let source = match read_bytes(file).await {
+                Ok(bytes) => finish_in_turns(Source::unpack(&file.name(), &bytes, decode)).await,
+                Err(why) => Err(Rejection::Unread(why)),
+            };
             add(&mut sources, &file.name(), source);
         }
         for (name, members) in &folders {
@@ -99,13 +102,15 @@ async fn read_folder(name: &str, members: &Members) -> Result<Source, Rejection>
     }
     let mut unpacker = Unpacker::new(name, decode);
     for (path, member) in members {
-        match member {
-            Member::File(file) => {
-                unpacker.add_file(path, read_bytes(file).await.as_deref().map_err(|why| *why))?
+        let bytes = match member {
+            Member::File(file) => read_bytes(file).await,
+            Member::Unreadable => Err(Obstacle::Broken),
+            Member::Folder => {
+                unpacker.add_folder(path)?;
+                continue;
             }
-            Member::Folder => unpacker.add_folder(path)?,
-            Member::Unreadable => unpacker.add_file(path, Err(Obstacle::Broken))?,
-        }
+        };
+        finish_in_turns(unpacker.add_file(path, bytes.as_deref().map_err(|why| *why))).await?;
     }
     Ok(unpacker.finish())
 }

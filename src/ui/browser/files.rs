@@ -2,7 +2,7 @@
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use gloo_timers::callback::Timeout;
-use js_sys::{Array, Function, Promise, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{Blob, HtmlAnchorElement, HtmlImageElement, Url};
@@ -178,15 +178,6 @@ async fn rasterize(svg: &str, scale: f64) -> Result<Canvas, JsValue> {
 /// Returns the pixels of an SVG file as RGBA, row by row.
 pub(crate) async fn read_pixels(svg: &str) -> Result<Vec<u8>, JsValue> {
     rasterize(svg, 1.0).await?.into_pixels()
-}
-
-/// Waits until the browser has had a turn to draw, and to handle input.
-pub(crate) async fn let_browser_work() {
-    let turn = Promise::new(&mut |resolve: Function, _| {
-        _ = Timeout::new(0, move || drop(resolve.call0(&JsValue::NULL))).forget()
-    });
-    // This promise is never rejected.
-    let _ = JsFuture::from(turn).await;
 }
 
 /// Rasterizes an SVG.

@@ -7,6 +7,7 @@ use yew::Callback;
 use crate::lesson::course::Files;
 use crate::lesson::rendered;
 use crate::ui::browser::fetching::download_text;
+use crate::ui::browser::turns::finish_in_turns;
 use crate::ui::browser::{current_fragment, one_file};
 use crate::ui::state::features::one_file::Contents;
 use crate::ui::state::features::share::handout::{
@@ -20,10 +21,22 @@ use crate::words::language::phrase;
 const MAX_REQUESTS: usize = 6;
 
 /// Saves the file, or reports why there is none.
-pub(crate) async fn save(handout: Result<Handout, String>, reply: Callback<Reply>) {
+pub(crate) fn save(handout: Result<Handout, String>, reply: Callback<Reply>) -> impl Future<Output = ()> {
+    save_with(handout, |_| {}, reply)
+}
+
+/// Works like [`save`], and lets `complete` add to the file.
+pub(super) async fn save_with(
+    handout: Result<Handout, String>,
+    complete: fn(&mut Contents),
+    reply: Callback<Reply>,
+) {
     reply.emit(Reply::OneFile(phrase!("one_file.saving", percent = 0_u32).to_string()));
     match async { list_contents(&handout?).await }.await {
-        Ok(contents) => one_file::save(contents, reply).await,
+        Ok(mut contents) => {
+            complete(&mut contents);
+            one_file::save(contents, reply).await;
+        }
         Err(why) => reply.emit(Reply::OneFile(why)),
     }
 }
@@ -32,9 +45,9 @@ pub(crate) async fn save(handout: Result<Handout, String>, reply: Callback<Reply
 ///
 /// # Errors
 /// If the course doesn't load, or the handout can't be made. The error is a sentence.
-pub(crate) async fn list_contents(handout: &Handout) -> Result<Contents, String> {
+async fn list_contents(handout: &Handout) -> Result<Contents, String> {
     let course = if handout.changes_course() { download_course().await? } else { Files::new() };
-    handout.to_contents(&course)
+    finish_in_turns(handout.to_contents(&course)).await
 }
 
 /// Downloads the course's data in every language.

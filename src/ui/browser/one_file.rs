@@ -42,16 +42,18 @@ fn read_property(name: &str) -> Result<JsValue, JsValue> {
 
 /// Packs a file and downloads it. Its progress and its outcome go to `reply`.
 pub(crate) async fn save(contents: Contents, reply: Callback<Reply>) {
-    let Some(bytes) = pack_with_progress(&contents, &reply).await else { return };
+    let describe = |percent: u32| Reply::OneFile(phrase!("one_file.saving", percent = percent).to_string());
+    let bytes = match pack(&contents, reply.reform(describe)).await {
+        Ok(bytes) => bytes,
+        Err(why) => return reply.emit(Reply::OneFile(why)),
+    };
     let name = files::file_name(&contents.file_name());
     files::download_array(&name, &bytes);
-    reply.emit(Reply::OneFile(phrase!("one_file.saved", name = name).to_string()));
-}
-
-/// Packs a file, and reports the progress to `reply`. Returns `None` if it fails, after reporting why.
-pub(crate) async fn pack_with_progress(contents: &Contents, reply: &Callback<Reply>) -> Option<Uint8Array> {
-    let describe = |percent: u32| Reply::OneFile(phrase!("one_file.saving", percent = percent).to_string());
-    pack(contents, reply.reform(describe)).await.map_err(|why| reply.emit(Reply::OneFile(why))).ok()
+    let saved = match contents.package.is_empty() {
+        true => phrase!("one_file.saved", name = name),
+        false => phrase!("platform.about", name = name),
+    };
+    reply.emit(Reply::OneFile(saved.to_string()));
 }
 
 /// Returns the bytes of a file. They stay outside the WebAssembly's memory, which never shrinks.
@@ -59,7 +61,7 @@ pub(crate) async fn pack_with_progress(contents: &Contents, reply: &Callback<Rep
 /// # Errors
 ///
 /// A sentence that says why, for example that one of the page's files can't be loaded.
-pub(crate) async fn pack(contents: &Contents, on_progress: Callback<u32>) -> Result<Uint8Array, String> {
+async fn pack(contents: &Contents, on_progress: Callback<u32>) -> Result<Uint8Array, String> {
     on_progress.emit(0);
     let reported = Cell::new(0);
     let report = Closure::<dyn Fn(JsValue)>::new(move |share: JsValue| {

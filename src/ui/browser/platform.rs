@@ -8,26 +8,17 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::Callback;
 
-use crate::ui::browser::{files, handout, on_window, one_file, window};
+use crate::ui::browser::{handout, on_window, window};
 use crate::ui::state::features::platform::package;
 use crate::ui::state::features::platform::report::Commit;
 use crate::ui::state::features::share::handout::Handout;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::Reply;
-use crate::words::language::phrase;
 
 /// Saves a homework's file as a package. The progress and the outcome go to `reply`.
-pub(crate) async fn save_package(homework: Handout, reply: Callback<Reply>) {
-    reply.emit(Reply::OneFile(phrase!("one_file.saving", percent = 0_u32).to_string()));
-    let contents = match handout::list_contents(&homework).await {
-        Ok(contents) => contents,
-        Err(why) => return reply.emit(Reply::OneFile(why)),
-    };
-    let Some(page) = one_file::pack_with_progress(&contents, &reply).await else { return };
-    let name = files::file_name(&format!("{} SCORM.zip", contents.title));
-    files::download_bytes(&name, &package::write(&contents.title, &contents.address, &page.to_vec()));
-    reply.emit(Reply::OneFile(phrase!("platform.about", name = name).to_string()));
+pub(crate) fn save_package(homework: Handout, reply: Callback<Reply>) -> impl Future<Output = ()> {
+    handout::save_with(Ok(homework), package::wrap, reply)
 }
 
 /// Asks the outer page for the student once this page has loaded, and passes on its messages.

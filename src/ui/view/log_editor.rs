@@ -8,9 +8,10 @@ use gloo_timers::callback::Interval;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::puzzle::{Answer, Solution, Table, run_slice};
+use crate::puzzle::{Answer, Solution, Table};
 use crate::raft::Term;
 use crate::recording::link::locks::Lock;
+use crate::slices::run_slice;
 use crate::story::log::name_term;
 use crate::ui::base::term::hue;
 use crate::ui::state::features::log_editor;

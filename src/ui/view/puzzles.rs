@@ -9,8 +9,9 @@ use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::lesson::data::Lesson;
-use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
+use crate::puzzle::{Answer, Question, Solution, Table};
 use crate::recording::link::locks::{Lock, Locks};
+use crate::slices::run_slice;
 use crate::ui::browser::storage;
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::lessons::state::LessonState;

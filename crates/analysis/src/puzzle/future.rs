@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 
 use super::MAX_STEPS;
 use super::prefixes::{Prefixes, bit, members};
-use super::slices::pause_after;
 use super::table::{Log, MAX_SERVERS, Reign, Table, count_shared, majority, may_vote};
+use crate::slices::pause_after;
 
 /// What may become of a table's entries.
 #[derive(Clone, Debug, PartialEq, Eq)]

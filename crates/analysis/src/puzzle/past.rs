@@ -6,8 +6,8 @@
 
 use super::MAX_STEPS;
 use super::prefixes::{Prefixes, Set, bit, members};
-use super::slices::pause_after;
 use super::table::{Clash, Log, MAX_SERVERS, Reign, Table, highest_term, last_term, majority};
+use crate::slices::pause_after;
 
 /// The number of terms after the table's highest in which a leader may have copied old entries.
 pub(super) const MAX_LATER_TERMS: usize = 3;

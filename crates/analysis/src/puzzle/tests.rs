@@ -4,10 +4,10 @@ mod reading;
 mod worlds;
 
 use super::practice::Dice;
-use super::slices::finish;
 use super::*;
 use crate::long_runs::sized;
 use crate::script::{self, Script, run::NoObserver};
+use crate::slices::{finish, run_slice};
 
 fn solve(text: &str) -> Solution {
     Solution::of(Table::read(text).unwrap())

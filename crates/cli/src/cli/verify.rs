@@ -24,6 +24,7 @@ use crate::lesson::marks::{
 use crate::lesson::pasted::{Class, Flaw, Refusal};
 use crate::script::error::escaped;
 use crate::script::plain_text::NotText;
+use crate::slices::finish;
 use inputs::{Inputs, read_saved_list};
 
 const BAR_STYLE: &str = "{bar:32} {human_pos} of {human_len} codes";
@@ -161,8 +162,9 @@ fn judge_all(course: &Course, lessons: &[Checklist], class: &Class, roster: &Ros
     let origins = class.list_origins();
     for (position, original) in class.list_originals().into_iter().enumerate() {
         let known = judgements.get(original).cloned();
-        let judgement = known
-            .unwrap_or_else(|| Rc::new(Judgement::new(&editions, lessons, &class.submissions[position])));
+        let judgement = known.unwrap_or_else(|| {
+            Rc::new(finish(Judgement::new(&editions, lessons, &class.submissions[position])))
+        });
         let line = describe_verdict(&judgement, origins[position], roster.get_name(position));
         if shares_terminal {
             bar.suspend(|| {

@@ -13,6 +13,7 @@ use raftarium_course::lesson::code::Code;
 use raftarium_course::lesson::course::{Course, Files};
 use raftarium_course::lesson::read::Part;
 use raftarium_course::lesson::{Fault, Passage, Stage};
+use raftarium_sim::slices::finish;
 
 use crate::invocation::{raftarium, text};
 use crate::listing::list_folder;
@@ -378,7 +379,7 @@ fn codes_are_judged_by_the_edition_for_which_they_were_made() {
         let mut codes = codes.lines().filter_map(|line| Code::read(line).ok());
         let code = codes.find(|code| code.is_for(&edition.challenge)).expect(id);
         assert_eq!(course.challenge_of(&code), Ok(&edition.challenge));
-        assert!(code.confirm(&edition.challenge).is_ok(), "{id}");
+        assert!(finish(code.confirm(&edition.challenge)).is_ok(), "{id}");
         let today = course.challenges.iter().find(|sheet| sheet.challenge.id == *id).unwrap();
         assert!(!code.is_for(&today.challenge), "{id}");
     }

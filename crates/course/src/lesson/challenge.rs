@@ -6,6 +6,7 @@ use super::{Goal, Passage, Stage};
 use crate::raft::{Micros, Time};
 use crate::recording::Timed;
 use crate::sim::statement::Statement;
+use crate::slices::finish;
 
 /// Statements that would alter the challenge itself. They are forbidden unless `only` lists them.
 const FORBIDDEN_STATEMENTS: [&str; 5] = ["set", "break", "mend", "send", "load"];
@@ -80,7 +81,16 @@ impl Challenge {
     ///
     /// # Errors
     /// If the attempt exceeds a limit, uses a forbidden statement or can't be replayed.
-    pub fn play(&self, acts: &[Timed], (end, nth): (Time, u32)) -> Result<(Stage, Grade), String> {
+    pub fn play(&self, acts: &[Timed], end: (Time, u32)) -> Result<(Stage, Grade), String> {
+        finish(self.play_in_slices(acts, end))
+    }
+
+    /// Works like [`Challenge::play`], but pauses often.
+    pub(super) async fn play_in_slices(
+        &self,
+        acts: &[Timed],
+        (end, nth): (Time, u32),
+    ) -> Result<(Stage, Grade), String> {
         let actions = self.count_actions(acts).map_err(|breach| breach.to_string())?;
         let mut stage = Stage::default();
         if let Some(fault) = stage.play(&self.start).first() {
@@ -97,9 +107,9 @@ impl Challenge {
             if act.at > end {
                 return Err(format!("`{}` is later than the end", act.statement));
             }
-            stage.act(act).map_err(|why| format!("`{}` cannot be done: {why}", act.statement))?;
+            stage.act(act).await.map_err(|why| format!("`{}` cannot be done: {why}", act.statement))?;
         }
-        stage.advance_to(end, nth)?;
+        stage.advance_to(end, nth).await?;
         Ok((stage, Grade { actions, took }))
     }
 

@@ -92,7 +92,8 @@ impl Code {
         if text.len() > MAX_CODE_BYTES {
             return Err(format!("this is no result code: it has more than {} KiB", MAX_CODE_BYTES >> 10));
         }
-        Code::read_bare(pasted::list_codes(text).first().map_or(text, String::as_str))
+        // Searching takes much longer than reading, and a hand-in's codes have no text around them.
+        Code::read_bare(text).or_else(|why| Code::read_bare(pasted::list_codes(text).first().ok_or(why)?))
     }
 
     /// Parses a code without surrounding text.
@@ -141,23 +142,24 @@ impl Code {
         (challenge, acts)
     }
 
-    /// Replays the attempt, and returns its grade if it reaches the goal.
+    /// Replays the attempt in [slices](crate::slices), and returns its grade if it reaches the goal.
     ///
     /// # Errors
     /// If the attempt fails, or plays differently in the version that made it.
-    pub fn confirm(&self, challenge: &Challenge) -> Result<Grade, VerifyError> {
+    pub async fn confirm(&self, challenge: &Challenge) -> Result<Grade, VerifyError> {
         let (challenge, acts) = self.prepare(challenge);
         challenge.count_actions(&acts).map_err(|breach| VerifyError::Failed(breach.to_string()))?;
-        challenge.grade(&acts, self.end).map_err(|why| {
-            let plays_alike = || {
-                let played = challenge.play(&acts, self.end);
-                played.is_ok_and(|(stage, _)| stage.origin().trail == self.origin.trail)
-            };
-            match self.origin.clone().after_conversion().is_current() || plays_alike() {
-                true => VerifyError::Failed(why),
-                false => VerifyError::OtherVersion(why),
-            }
-        })
+        let (why, plays_alike) = match challenge.play_in_slices(&acts, self.end).await {
+            Ok((mut stage, grade)) => match challenge.check_goals(&mut stage) {
+                Ok(()) => return Ok(grade),
+                Err(why) => (why, stage.origin().trail == self.origin.trail),
+            },
+            Err(why) => (why, false),
+        };
+        match plays_alike || self.origin.clone().after_conversion().is_current() {
+            true => Err(VerifyError::Failed(why)),
+            false => Err(VerifyError::OtherVersion(why)),
+        }
     }
 
     /// Returns whether the code was made for this edition of the challenge.

@@ -116,8 +116,8 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// Replays a submission. Of the editions of a challenge, today's comes first.
-    pub fn new(
+    /// Replays a submission in [slices](crate::slices). Of the editions of a challenge, today's comes first.
+    pub async fn new(
         editions: &[(&Challenge, &Means)],
         lessons: &[Checklist],
         submission: &Submission,
@@ -136,8 +136,11 @@ impl Judgement {
                 concern: is_outdated.then_some(Concern::OtherExercises),
             };
         }
-        let verdict = verify_code(editions.iter().map(|(challenge, _)| *challenge), code);
-        let concern = verdict.as_ref().ok().and_then(|it| Concern::find(editions.iter().copied(), code, it));
+        let verdict = verify_code(editions.iter().map(|(challenge, _)| *challenge), code).await;
+        let concern = match &verdict {
+            Ok(confirmed) => Concern::find(editions.iter().copied(), code, confirmed).await,
+            Err(_) => None,
+        };
         Judgement { verdict: verdict.map(|it| Accepted::Challenge(Box::new(it))), concern }
     }
 

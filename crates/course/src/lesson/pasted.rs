@@ -31,10 +31,8 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::code::Code;
 use super::hand_in::Sender;
 use super::homework::Item;
-use crate::raft::Micros;
 use crate::words::language::{Phrase, phrase};
 pub(super) use origin::Origin;
 use outline::clean;
@@ -43,8 +41,6 @@ pub(super) use table::Title;
 #[cfg(feature = "unpack")]
 pub use unpack::{Decoder, MAX_FILE_BYTES, MAX_FILES, MAX_PART_BYTES, Rejection, Unpacker, decode_utf8};
 
-/// A solution that lasts longer takes a noticeable time to replay.
-const SLOW_SOLUTION: Micros = Micros::millis(60_000);
 /// Each verdict repeats its student's name, so this limit keeps the output linear.
 const MAX_LABEL_CHARS: usize = 300;
 
@@ -205,11 +201,6 @@ impl Submission {
             Submission::Code(code) => Some(code),
             Submission::Missing | Submission::Unreadable(_) => None,
         }
-    }
-
-    /// Returns whether replaying it takes a noticeable time.
-    pub fn is_slow(&self) -> bool {
-        self.code().is_some_and(|code| Code::read(code).is_ok_and(|code| code.end.0.0 > SLOW_SOLUTION.0))
     }
 
     /// Returns the lesson or challenge that the code names; `None` if there is no code.

@@ -16,6 +16,7 @@ use super::data::{ALL_CHALLENGES, FIGURE_2_FILE, Lesson, Part, Sheet};
 use super::hand_out::Included;
 use super::json::cues;
 use super::languages::FOLDER;
+use crate::slices::pause;
 use crate::words::language::note_name;
 
 const INDEX: &str = "index.json";
@@ -134,13 +135,14 @@ fn is_list_of_editions(name: &str) -> bool {
 }
 
 /// Removes what isn't `included` from every language. The files become those of a course that has
-/// [withheld](super::course::Course::withhold) the same.
+/// [withheld](super::course::Course::withhold) the same. Each file is one [slice](crate::slices).
 ///
 /// # Errors
 /// If a file is damaged.
-pub fn withhold(course: &mut Files, included: Included) -> Result<(), Damaged> {
+pub async fn withhold(course: &mut Files, included: Included) -> Result<(), Damaged> {
     let mut captions = Captions::default();
     for (path, text) in course.iter_mut().filter(|(path, _)| path.ends_with(".json")) {
+        pause().await;
         let name = path.rsplit('/').next().unwrap_or_default();
         let file: Value = parse(path, text)?;
         let kept = if is_list_of_editions(name) {
@@ -161,6 +163,7 @@ pub fn withhold(course: &mut Files, included: Included) -> Result<(), Damaged> {
         *text = kept.to_string();
     }
     for (_, phrases) in course.iter_mut().filter(|(path, _)| path.ends_with(PHRASES)) {
+        pause().await;
         *phrases =
             phrases.split_inclusive('\n').filter(|line| !captions.is_withheld(read_key(line))).collect();
     }

@@ -16,6 +16,7 @@ use crate::script::condition::describe_violation;
 use crate::script::file::Source;
 use crate::script::{Line, LineResult, Script, Session};
 use crate::sim::event::{Event, EventId};
+use crate::slices::{SLICE_STEPS, pause};
 
 /// The number of events that the scripts of a lesson may cause together, and those of all lessons in one link.
 pub(super) const MAX_EVENTS: u64 = 100_000;
@@ -140,27 +141,34 @@ impl Stage {
     ///
     /// # Errors
     /// If it is refused, names an unknown server or client, or its moment is never reached.
-    pub fn act(&mut self, act: &Timed) -> Result<(), String> {
+    pub async fn act(&mut self, act: &Timed) -> Result<(), String> {
         self.ensure_started()?;
         let line = Line::Act(act.statement.clone());
         self.session.names().check(&line, &line.to_string()).map_err(|error| error.message())?;
-        self.advance_to(act.at, act.nth)?;
-        self.replay_line(&line)
+        self.advance_to(act.at, act.nth).await?;
+        pause().await;
+        into_result(self.record_line(&line, &mut self.count_events_left()))
     }
 
-    /// Advances to just after the `nth` event at time `at`.
+    /// Advances to just after the `nth` event at time `at`, in [slices](crate::slices).
     ///
     /// # Errors
     /// If that moment is past, or never comes.
-    pub fn advance_to(&mut self, at: Time, nth: u32) -> Result<(), String> {
+    pub async fn advance_to(&mut self, at: Time, nth: u32) -> Result<(), String> {
         self.ensure_started()?;
-        self.replay_line(&Line::At { time: at, nth: Some(nth), line: None })
+        loop {
+            let mut left = self.count_events_left().min(SLICE_STEPS as u64);
+            let result = self.record_line(&Line::At { time: at, nth: Some(nth), line: None }, &mut left);
+            let is_only_slice_spent = left == 0 && self.count_events_left() > 0;
+            if result == LineResult::Done || !is_only_slice_spent {
+                return into_result(result);
+            }
+            pause().await;
+        }
     }
 
-    fn replay_line(&mut self, line: &Line) -> Result<(), String> {
-        let mut left =
-            self.max_events.map_or(u64::MAX, |max| max.saturating_sub(self.event_times.len() as u64));
-        into_result(self.record_line(line, &mut left))
+    fn count_events_left(&self) -> u64 {
+        self.max_events.map_or(u64::MAX, |max| max.saturating_sub(self.event_times.len() as u64))
     }
 
     /// Returns an attempt that begins here; `None` if the run hasn't begun.

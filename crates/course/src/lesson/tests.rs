@@ -7,6 +7,7 @@ use super::{Challenge, Goal, Passage, Stage};
 use crate::raft::Time;
 use crate::recording::{CORE, DigestTrail, Origin, Timed};
 use crate::script::{Line, parse_line};
+use crate::slices::{SLICE_STEPS, finish, finish_and_count};
 
 fn passage(text: &str) -> Passage {
     Passage { file: Arc::from("a.md"), line: 1, text: text.into() }
@@ -113,12 +114,34 @@ fn a_forged_code_is_played_and_does_not_reach_the_goal() {
 }
 
 #[test]
+fn a_long_code_is_replayed_once_and_in_slices() {
+    let challenge = Challenge { start: passage("cluster 5"), goals: vec![goal("S1 term=99")], ..elect_s2() };
+    let mut stage = Stage::default();
+    assert_eq!(stage.play(&passage("cluster 5\nrun 20s")), []);
+    let mut code = Code::new(&challenge, &[], stage.now());
+    assert_eq!(code.origin, stage.origin(), "pauses change nothing");
+    code.origin.core_version = CORE + 1;
+    let (verdict, slices) = finish_and_count(code.confirm(&challenge));
+    assert!(matches!(verdict, Err(VerifyError::Failed(why)) if why.contains("the goal is not reached")));
+    assert!(slices > 5 && slices == stage.events().len().div_ceil(SLICE_STEPS), "{slices}");
+}
+
+#[test]
+fn the_limit_of_events_counts_over_all_slices() {
+    let mut stage = Stage::default();
+    stage.play(&passage("cluster 5"));
+    stage.max_events = Some(450);
+    assert_eq!(finish(stage.advance_to(Time(20_000_000), 0)), Err("it takes too many events".into()));
+    assert_eq!(stage.events().len(), 450);
+}
+
+#[test]
 fn a_code_from_another_version_is_not_reported_as_failed() {
     let (challenge, lines) = (elect_s2(), ["timeout S1", "settle"]);
     let made = |core, trail| {
         let mut code = Code::new(&challenge, &record_actions(&lines), end_moment(&lines));
         code.origin = Origin { core_version: core, trail };
-        Code::read(&code.print()).unwrap().confirm(&challenge).unwrap_err()
+        finish(Code::read(&code.print()).unwrap().confirm(&challenge)).unwrap_err()
     };
     let why = "the goal is not reached: S1 leads in term 1, expected S2 (expected: leader S2)".to_string();
     let same = Code::new(&challenge, &record_actions(&lines), end_moment(&lines)).origin.trail;
@@ -129,7 +152,10 @@ fn a_code_from_another_version_is_not_reported_as_failed() {
     let mut code =
         Code::new(&challenge, &record_actions(&["kill S1", "settle"]), end_moment(&["kill S1", "settle"]));
     code.origin.core_version = CORE + 1;
-    assert!(matches!(code.confirm(&challenge), Err(VerifyError::Failed(_))), "no version allows that");
+    assert!(
+        matches!(finish(code.confirm(&challenge)), Err(VerifyError::Failed(_))),
+        "no version allows that"
+    );
 }
 
 #[test]

@@ -43,14 +43,14 @@ pub fn verify_lesson_code<'a>(lessons: &'a [Checklist], code: &str) -> Result<&'
 ///
 /// # Errors
 /// If the code is unreadable, fits none of the editions, or doesn't reach the goal.
-pub fn verify_code<'a>(
+pub async fn verify_code<'a>(
     editions: impl Iterator<Item = &'a Challenge>,
     code: &str,
 ) -> Result<Confirmed, VerifyError> {
     let code = Code::read(code).map_err(VerifyError::Failed)?;
     let challenge = find_edition(editions, &code).map_err(VerifyError::Failed)?;
     let name = &code.challenge;
-    let grade = code.confirm(challenge).map_err(|unconfirmed| match unconfirmed {
+    let grade = code.confirm(challenge).await.map_err(|unconfirmed| match unconfirmed {
         VerifyError::Failed(why) => VerifyError::Failed(format!("{name}: {why}")),
         VerifyError::OtherVersion(why) => {
             let core = code.origin.core_version;

@@ -16,11 +16,14 @@ pub struct Contents {
     /// Texts by their paths in the site, such as `lessons/index.json`. Each is added or replaces the page's own, and `None`
     /// leaves the page's own out.
     pub files: BTreeMap<String, Option<String>>,
+    /// The texts that go beside the file into a learning platform's ZIP, by their names. Empty for a file without a ZIP.
+    pub package: BTreeMap<String, String>,
 }
 
 impl Contents {
     /// Returns the name under which the file is downloaded.
     pub fn file_name(&self) -> String {
-        format!("{}.html", if self.title.is_empty() { "raftarium" } else { &self.title })
+        let ending = if self.package.is_empty() { ".html" } else { " SCORM.zip" };
+        [if self.title.is_empty() { "raftarium" } else { &self.title }, ending].concat()
     }
 }

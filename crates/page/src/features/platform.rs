@@ -6,7 +6,7 @@
 //!       └ raftarium.html  the one file, whose storage belongs to the platform's id of the student
 //! ```
 //!
-//! [`package`] writes the ZIP. Within it, a [`Platform`] adds the platform's `record` to the student's progress, and
+//! [`package`] describes the ZIP. Within it, a [`Platform`] adds the platform's `record` to the student's progress, and
 //! sends a [`report`] whenever that progress has grown. Nothing is queued: work that the platform lacks is simply in the
 //! browser's progress, and so the next visit reports it.
 

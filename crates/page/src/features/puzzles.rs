@@ -16,8 +16,9 @@ use crate::model::action::Action;
 use crate::model::activity::Activity;
 use crate::model::context::{Context, Request};
 use crate::model::parameters::trim_to_word;
-use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
+use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name};
 use crate::recording::link::locks::Lock;
+use crate::slices::run_slice;
 use crate::stored::exercises::PuzzleBookmark;
 use crate::words::language::{Slot, phrase};
 

@@ -6,9 +6,10 @@ pub mod state;
 use std::rc::Rc;
 
 use crate::features::lessons::course::Course;
+use crate::features::lessons::data::Index;
 use crate::features::lessons::state::LoadState;
-use crate::features::result_codes::state::{Marking, MarksAction, Results};
-use crate::lesson::data::ALL_CHALLENGES;
+use crate::features::result_codes::state::{Marking, MarksAction, Replay, Results};
+use crate::lesson::data::{ALL_CHALLENGES, Sheet};
 use crate::lesson::homework::Titled;
 use crate::lesson::marks::{Choices, Judgement, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{Class, Rejection, Source, decode_utf8};
@@ -16,13 +17,12 @@ use crate::model::context::{Context, Request};
 use crate::model::layout::LibraryTab;
 use crate::model::msg::Effect;
 use crate::model::screen::Screen;
+use crate::slices::run_slice;
 use crate::stored::bookmark::Bookmark;
 use crate::stored::marks::StoredMarks;
+use crate::timeline::job::play_slice;
 use crate::words::language::phrase;
 
-/// Each batch takes some time for the whole class, so a limit on the batches keeps the time linear.
-const MAX_BATCHES: usize = 100;
-const MIN_CODES_PER_BATCH: usize = 10;
 /// The maximum size of the stored list. Safari gives a tab half of other browsers' five million characters.
 const MAX_STORED_BYTES: usize = 2 << 20;
 const MARKS_FILE_NAME: &str = "raftarium marks.csv";
@@ -172,12 +172,14 @@ fn read(marking: &mut Marking, cx: &mut Context, earlier: Results) {
     }
     let roster = Roster::new(&class, &choices);
     choices.joined.retain(|key| roster.has_namesakes(key));
+    marking.replay = Replay::default();
     marking.open = Some(Rc::new(Results {
         text,
         files,
         unread_files,
         homework,
         choices,
+        originals: Rc::new(class.list_originals()),
         class: Rc::new(class),
         refusal,
         roster: Rc::new(roster),
@@ -196,26 +198,29 @@ pub(crate) fn load_editions(marking: &mut Marking, cx: &mut Context) {
     }
 }
 
-/// Judges the next batch of codes, and makes the list of marks after the last one.
-pub(crate) fn judge_next(marking: &mut Marking, course: &Course) {
+/// Judges codes for the time of one slice, and makes the list of marks after the last code.
+pub(crate) fn judge_next(marking: &mut Marking, course: &Course, stopwatch: fn() -> f64) {
     let (Some(results), LoadState::Here(sheets), LoadState::Here(index)) =
         (&mut marking.open, &marking.editions, course.index())
     else {
         return;
     };
-    let Results { homework, class, roster, judgements, marks, .. } = Rc::make_mut(results);
-    let editions: Vec<_> = sheets.iter().map(|sheet| (&sheet.challenge, &sheet.task.means)).collect();
-    let batch = class.submissions.len().div_ceil(MAX_BATCHES).max(MIN_CODES_PER_BATCH);
-    for original in class.list_originals().into_iter().skip(judgements.len()).take(batch) {
-        let known = judgements.get(original).cloned();
-        let submission = &class.submissions[original];
-        let ends_batch = known.is_none() && submission.is_slow();
-        judgements
-            .push(known.unwrap_or_else(|| Rc::new(Judgement::new(&editions, &index.checklists, submission))));
-        if ends_batch {
-            break;
+    let Results { homework, class, originals, roster, judgements, marks, .. } = Rc::make_mut(results);
+    let Replay(replay) = &mut marking.replay;
+    play_slice(stopwatch, 0, &mut |_| {
+        let Some(&original) = originals.get(judgements.len()) else { return true };
+        if let Some(known) = judgements.get(original).cloned() {
+            judgements.push(known);
+            return false;
         }
-    }
+        let work = replay
+            .get_or_insert_with(|| Box::pin(judge(sheets.clone(), index.clone(), class.clone(), original)));
+        if let Some(judgement) = run_slice(work.as_mut()) {
+            judgements.push(Rc::new(judgement));
+            *replay = None;
+        }
+        false
+    });
     *marks = None;
     if judgements.len() == class.submissions.len() && !judgements.is_empty() && !roster.needs_choice {
         let known = Titled::list(sheets.iter().map(|sheet| &sheet.challenge), &index.checklists);
@@ -223,6 +228,11 @@ pub(crate) fn judge_next(marking: &mut Marking, course: &Course) {
         let columns = choose_columns(&known, homework, class);
         *marks = Some(columns.map(|columns| Marks::new(&columns, class, roster, &judgements)));
     }
+}
+
+async fn judge(sheets: Rc<Vec<Sheet>>, index: Rc<Index>, class: Rc<Class>, position: usize) -> Judgement {
+    let editions: Vec<_> = sheets.iter().map(|sheet| (&sheet.challenge, &sheet.task.means)).collect();
+    Judgement::new(&editions, &index.checklists, &class.submissions[position]).await
 }
 
 pub fn update(marking: &mut Marking, cx: &mut Context, action: MarksAction) {
@@ -277,5 +287,5 @@ fn choose(marking: &mut Marking, cx: &Context, change: &dyn Fn(&mut Results)) {
     change(results);
     results.roster = Rc::new(Roster::new(&results.class, &results.choices));
     results.opened = None;
-    judge_next(marking, &cx.visitor.course);
+    judge_next(marking, &cx.visitor.course, cx.services.stopwatch);
 }

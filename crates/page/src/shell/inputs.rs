@@ -138,7 +138,11 @@ fn update(model: &mut Model, input: Input) {
             model.with_course(|course, cx| platform::receive(&mut state, course, cx, msg));
             model.visitor.platform = state;
         }
-        Input::JudgeNext => result_codes::judge_next(&mut model.visitor.marking, &model.visitor.course),
+        Input::JudgeNext => result_codes::judge_next(
+            &mut model.visitor.marking,
+            &model.visitor.course,
+            model.services.stopwatch,
+        ),
         // `receive` handles these.
         Input::PointAt(_) | Input::Hover { .. } | Input::SmallScreen(_) | Input::StorageChanged => {}
     }

@@ -8,6 +8,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use crate::ui::browser::turns::let_browser_work;
 use crate::ui::browser::{canvas, files, printing};
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::pictures::animation::{self, Animation};
@@ -188,7 +189,7 @@ impl Job {
     /// Returns a film's next picture; `None` after the last. The browser gets turns on the way, so that *Cancel* works.
     async fn next_shot(&self, film: &mut Film) -> Result<Option<Shot>, Failure> {
         loop {
-            files::let_browser_work().await;
+            let_browser_work().await;
             if self.studio.is_closed() {
                 return Err(Failure::Cancelled);
             }

@@ -16,7 +16,8 @@ use crate::recording::Frame;
 use crate::story::pointing::Place;
 use crate::story::tallies::Tallies;
 use crate::ui::base::emphasis::Emphasis;
-use crate::ui::browser::{files, picture};
+use crate::ui::browser::picture;
+use crate::ui::browser::turns::let_browser_work;
 use crate::ui::draw::motion::{AnimatedStyle, DisplayTime, Motion};
 use crate::ui::state::features::pictures::slide::{Part, Slide};
 use crate::ui::state::model::page::RunPage;
@@ -134,7 +135,7 @@ impl Studio {
     /// Lets the browser work at least once, and until the condition holds. Returns `None` once the studio is closed.
     async fn wait_until(&self, holds: impl Fn() -> bool) -> Option<()> {
         loop {
-            files::let_browser_work().await;
+            let_browser_work().await;
             if self.is_closed() {
                 return None;
             }

@@ -149,6 +149,8 @@ fn set_up_platform(folder: &Path, package: &[u8]) {
         let name = String::from_utf8(record.file_path().as_bytes().to_vec()).unwrap();
         fs::write(folder.join("package").join(name), content).unwrap();
     }
+    let manifest = fs::read_to_string(folder.join("package/imsmanifest.xml")).unwrap();
+    assert_eq!(manifest.matches("<file ").count() + 1, archive.entries().count());
 }
 
 fn find_runtime() -> PathBuf {

@@ -8,6 +8,7 @@ use crate::cli::file;
 use crate::lesson::marks::SavedList;
 use crate::lesson::pasted::{MAX_FILE_BYTES, MAX_PART_BYTES, Obstacle, Rejection, Source, Unpacker};
 use crate::script::error::escaped;
+use crate::slices::finish;
 
 /// The sources, and the files that they were read from.
 #[derive(Default)]
@@ -61,7 +62,7 @@ impl Inputs {
     /// Adds a folder's files in the order of their names. It follows no link to a folder, which might lead in a circle.
     fn add_folder(&mut self, unpacker: &mut Unpacker, folder: &Path, name: &str) -> Result<(), Rejection> {
         let Ok(mut entries) = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>) else {
-            return unpacker.add_file(name, Err(Obstacle::Broken));
+            return finish(unpacker.add_file(name, Err(Obstacle::Broken)));
         };
         entries.sort_by_key(fs::DirEntry::file_name);
         for entry in entries {
@@ -71,7 +72,7 @@ impl Inputs {
                 unpacker.add_folder(&name)?;
                 self.add_folder(unpacker, &path, &name)?;
             } else if self.marks.is_none() || path.canonicalize().ok() != self.marks {
-                unpacker.add_file(&name, read_file(&path).as_deref().map_err(|why| *why))?;
+                finish(unpacker.add_file(&name, read_file(&path).as_deref().map_err(|why| *why)))?;
                 self.files.push(path);
             }
         }

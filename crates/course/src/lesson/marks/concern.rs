@@ -9,6 +9,7 @@ use crate::lesson::verdict::Confirmed;
 use crate::lesson::{Challenge, Means, Stage};
 use crate::raft::{Micros, Time};
 use crate::recording::Timed;
+use crate::slices::pause_after;
 use crate::words::language::{Phrase, phrase};
 
 /// How often the goal is checked while time passes.
@@ -27,7 +28,7 @@ pub enum Concern {
 
 impl Concern {
     /// Compares a confirmed code with today's edition of its challenge, which is the first of `editions` with its name.
-    pub fn find<'a>(
+    pub async fn find<'a>(
         mut editions: impl Iterator<Item = (&'a Challenge, &'a Means)>,
         code: &str,
         confirmed: &Confirmed,
@@ -39,7 +40,7 @@ impl Concern {
                 return Some(Concern::BrokenLimit(statement.to_string()));
             }
         }
-        (!code.is_for(today) && !reaches_goal(today, &code, confirmed.grade.took))
+        (!code.is_for(today) && !reaches_goal(today, &code, confirmed.grade.took).await)
             .then_some(Concern::MissedGoal)
     }
 
@@ -55,9 +56,11 @@ impl Concern {
 
 /// Returns whether the actions of a code for another edition reach a challenge's goal at any moment. The code ends where its
 /// own goal was reached, so time runs on for a while, as it would on the page.
-fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
+async fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
     let (challenge, acts) = &code.prepare(challenge);
-    if challenge.grade(acts, code.end).is_ok() {
+    if let Ok((mut stage, _)) = challenge.play_in_slices(acts, code.end).await
+        && challenge.check_goals(&mut stage).is_ok()
+    {
         return true;
     }
     let mut stage = Stage::default();
@@ -67,23 +70,24 @@ fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
     let own_begin = code.end.0.0.saturating_sub(took.0);
     let shift = |at: Time| begin + Micros(at.0.saturating_sub(own_begin));
     for act in acts {
-        if wait_for_goal(challenge, &mut stage, shift(act.at)) {
+        if wait_for_goal(challenge, &mut stage, shift(act.at)).await {
             return true;
         }
         // After another start, the action's exact moment may not exist. A refused action changes nothing.
-        let _ = stage.advance_to(shift(act.at), act.nth);
+        let _ = stage.advance_to(shift(act.at), act.nth).await;
         let (at, nth) = stage.now();
-        let _ = stage.act(&Timed::new(at, nth, act.statement.clone()));
+        let _ = stage.act(&Timed::new(at, nth, act.statement.clone())).await;
     }
-    wait_for_goal(challenge, &mut stage, shift(code.end.0) + MAX_WAIT)
+    wait_for_goal(challenge, &mut stage, shift(code.end.0) + MAX_WAIT).await
 }
 
 /// Lets time pass until shortly before `end`. Returns whether the goal holds on the way.
-fn wait_for_goal(challenge: &Challenge, stage: &mut Stage, end: Time) -> bool {
+async fn wait_for_goal(challenge: &Challenge, stage: &mut Stage, end: Time) -> bool {
     let (mut now, _) = stage.now();
     while challenge.check_goals(stage).is_err() {
+        pause_after((now.0 / CHECK_INTERVAL.0) as usize).await;
         now = now + CHECK_INTERVAL;
-        if now >= end || stage.advance_to(now, 0).is_err() {
+        if now >= end || stage.advance_to(now, 0).await.is_err() {
             return false;
         }
     }

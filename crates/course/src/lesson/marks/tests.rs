@@ -8,6 +8,7 @@ use crate::lesson::pasted::Source;
 use crate::lesson::verdict::Confirmed;
 use crate::lesson::{Goal, Grade, Passage, Stage};
 use crate::raft::Micros;
+use crate::slices::finish;
 
 const START: &str = "set timers=off fsync=0ms";
 
@@ -352,7 +353,8 @@ fn a_lesson_is_marked_from_a_hand_in_or_a_bare_code_and_in_any_edition() {
         &hand_in("Cy", 3, None),
         &format!("Dee: {code}\nEd: {}\nFlo: {unknown}", code.replace("s3", "s4")),
     ]);
-    let judgements = Vec::from_iter(class.submissions.iter().map(|it| Judgement::new(&[], &today, it)));
+    let judgements =
+        Vec::from_iter(class.submissions.iter().map(|it| finish(Judgement::new(&[], &today, it))));
     let known = Titled::list(list_challenges().iter(), &today);
     let columns = choose_columns(&known, "", &class).unwrap();
     let roster = Roster::new(&class, &Choices::default());
@@ -408,8 +410,8 @@ fn find_concern(earlier: &Challenge, script: &str, today: &Challenge, means: &Me
     let set_up = stage.acts().len();
     assert_eq!(stage.play(&script.to_owned().into()), []);
     let code = Code::new(earlier, &stage.acts()[set_up..], stage.now()).print();
-    let confirmed = verify_code([today, earlier].into_iter(), &code).unwrap();
-    Concern::find([(today, means), (earlier, &Means::default())].into_iter(), &code, &confirmed)
+    let confirmed = finish(verify_code([today, earlier].into_iter(), &code)).unwrap();
+    finish(Concern::find([(today, means), (earlier, &Means::default())].into_iter(), &code, &confirmed))
 }
 
 #[test]

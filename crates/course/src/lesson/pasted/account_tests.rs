@@ -9,8 +9,10 @@ use rawzip::{CompressionMethod, ZipArchiveWriter};
 
 use super::tests::{CODE, hand_in, wrap};
 use super::*;
+use crate::lesson::code::Code;
 use crate::lesson::hand_in::HandIn;
 use crate::raft::Time;
+use crate::slices::finish_and_count;
 
 const PICTURE: &[u8] = b"\x89PNG\r\n\x1a\n\x01\x02";
 
@@ -232,4 +234,15 @@ fn a_forged_hand_in_gets_few_replays() {
     };
     assert_eq!(count_replays(|_| "elect-s3".into()), 1);
     assert_eq!(count_replays(|n| format!("elect-s{n}")), 6);
+}
+
+#[test]
+fn each_file_of_an_archive_and_each_mail_is_a_slice_of_its_own() {
+    let mailbox = "From: a@x\n\nHello\n".repeat(30);
+    let archive = zip(&[("Ann/a.png", PICTURE); 30]);
+    let nested = zip(&[("Ann/all.zip", &archive), ("Bo/inbox", mailbox.as_bytes())]);
+    for (bytes, files) in [(mailbox.as_bytes(), 30), (&archive[..], 30), (&nested[..], 60)] {
+        let (source, slices) = finish_and_count(Source::unpack("class", bytes, decode_utf8));
+        assert!(source.is_ok() && slices > files, "{slices} slices for {files} files");
+    }
 }

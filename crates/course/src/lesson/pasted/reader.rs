@@ -8,17 +8,18 @@ use super::hand_ins::MAX_DAMAGED;
 use super::outline::{Item, Outline, count_codes, has_text, strip_codes};
 use super::source::{Content, Extent, Part, Source, is_table_file};
 use super::table::{self, Table};
-use super::{
-    Author, Class, Entry, Flaw, Heading, Origin, Place, Refusal, SLOW_SOLUTION, Submission, Unused, shorten,
-};
+use super::{Author, Class, Entry, Flaw, Heading, Origin, Place, Refusal, Submission, Unused, shorten};
 use crate::lesson::code::Code;
 use crate::lesson::hand_in::{HandIn, Unreadable};
 use crate::lesson::homework;
+use crate::raft::Micros;
 use crate::script::plain_text::{NotText, accept_decoded};
 use crate::words::language::phrase;
 
 /// The maximum number of codes, rows and skipped lines in a class.
 const MAX_RECORDS: usize = 200_000;
+/// A solution that lasts longer takes a noticeable time to replay.
+const SLOW_SOLUTION: Micros = Micros::millis(60_000);
 /// The maximum simulated time of one sender's slow solutions. A few letters of a forged code can ask for ten minutes.
 const MAX_SLOW_MINUTES: u64 = 60;
 /// The maximum number of a row's hand-ins that keep its cells, which each of their students would repeat.

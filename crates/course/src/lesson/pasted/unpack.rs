@@ -1,7 +1,7 @@
 //! Opens the archives, mails and documents in what a teacher has given, down to their texts.
 //!
 //! One student's file never stops the rest: if it can't be read, it is kept as a part that says why. Only a whole source that
-//! exceeds a limit is refused.
+//! exceeds a limit is refused. Each file and each mail is one [slice](crate::slices) of the work.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -13,6 +13,7 @@ use super::outline::{Item, Outline, clean, strip_tags};
 use super::source::{Content, Envelope, Extent, Mail, Obstacle, Part, Source, has_extension, is_table_file};
 use super::{Flaw, folders, hand_ins, mail, shorten, table};
 use crate::lesson::hand_in::BEGIN;
+use crate::slices::{finish, pause};
 use crate::words::language::{Phrase, phrase};
 
 /// The maximum size of an archive or a mailbox.
@@ -78,9 +79,17 @@ impl Source {
     /// # Errors
     /// If it exceeds a limit.
     pub fn from_file(name: &str, bytes: &[u8], decode: Decoder) -> Result<Source, Rejection> {
+        finish(Source::unpack(name, bytes, decode))
+    }
+
+    /// Works like [`Source::from_file`], but pauses often.
+    ///
+    /// # Errors
+    /// If the file exceeds a limit.
+    pub async fn unpack(name: &str, bytes: &[u8], decode: Decoder) -> Result<Source, Rejection> {
         let mut unpacker = Unpacker::new(name, decode);
         unpacker.source.is_folder = false;
-        unpacker.add_file(name, Ok(bytes))?;
+        unpacker.add_file(name, Ok(bytes)).await?;
         let source = unpacker.finish();
         let is_too_large =
             |part: &Part| part.path == name && part.content == Content::Unread(Obstacle::TooLarge);
@@ -126,8 +135,8 @@ impl Unpacker {
     ///
     /// # Errors
     /// If the folder now exceeds a limit.
-    pub fn add_file(&mut self, path: &str, bytes: Result<&[u8], Obstacle>) -> Result<(), Rejection> {
-        self.add(Location { path, mail: None, depth: 0 }, bytes)
+    pub async fn add_file(&mut self, path: &str, bytes: Result<&[u8], Obstacle>) -> Result<(), Rejection> {
+        self.add(Location { path, mail: None, depth: 0 }, bytes).await
     }
 
     /// Adds a folder within the folder, so that a student isn't overlooked if theirs is empty.
@@ -163,7 +172,8 @@ impl Unpacker {
         source
     }
 
-    fn add(&mut self, at: Location, bytes: Result<&[u8], Obstacle>) -> Result<(), Rejection> {
+    async fn add(&mut self, at: Location<'_>, bytes: Result<&[u8], Obstacle>) -> Result<(), Rejection> {
+        pause().await;
         self.count_file()?;
         if at.path != self.source.name && folders::is_system_file(at.path) {
             return Ok(());
@@ -177,14 +187,14 @@ impl Unpacker {
                 Ok(members) if at.depth > 0 && is_too_large_for_student(&members) => {
                     self.add_unread(at, Obstacle::TooLarge);
                 }
-                Ok(members) => return self.add_archive(at, &members),
+                Ok(members) => return Box::pin(self.add_archive(at, &members)).await,
                 Err(why) => {
                     // A broken archive may have had students, so it counts as a folder without a hand-in.
                     self.source.is_folder |= at.mail.is_none() && has_extension(at.path, &["zip"]);
                     self.add_unread(at, why);
                 }
             },
-            Ok(bytes) => self.add_mails_or_text(at, bytes)?,
+            Ok(bytes) => self.add_mails_or_text(at, bytes).await?,
             Err(why) => self.add_unread(at, why),
         }
         if at.mail.is_none() {
@@ -197,7 +207,7 @@ impl Unpacker {
         Ok(())
     }
 
-    fn add_archive(&mut self, at: Location, members: &[Member]) -> Result<(), Rejection> {
+    async fn add_archive(&mut self, at: Location<'_>, members: &[Member<'_>]) -> Result<(), Rejection> {
         if members.len() > MAX_FILES {
             return Err(Rejection::Files);
         }
@@ -216,7 +226,7 @@ impl Unpacker {
                 None => {
                     let bytes = unpack(member);
                     let inside = Location { path: &path, mail: at.mail, depth: at.depth + 1 };
-                    self.add(inside, bytes.as_deref().map_err(|why| *why))?;
+                    self.add(inside, bytes.as_deref().map_err(|why| *why)).await?;
                 }
             }
         }
@@ -247,7 +257,7 @@ impl Unpacker {
         Ok(())
     }
 
-    fn add_mails_or_text(&mut self, mut at: Location, bytes: &[u8]) -> Result<(), Rejection> {
+    async fn add_mails_or_text(&mut self, mut at: Location<'_>, bytes: &[u8]) -> Result<(), Rejection> {
         let is_wide = matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
         if is_wide && bytes.len() > MAX_PART_BYTES {
             self.add_unread(at, Obstacle::TooLarge);
@@ -264,7 +274,7 @@ impl Unpacker {
         let text = lines.as_deref().unwrap_or(text);
         let sections = if is_binary || is_table_file(at.path) { Vec::new() } else { mail::split(text) };
         if sections.iter().any(|section| section.is_mail || section.is_mime) {
-            return self.add_sections(at, text, &sections);
+            return self.add_sections(at, text, &sections).await;
         }
         if has_extension(at.path, &["eml", "msg"]) {
             at.mail = Some(self.add_envelope(at, Mail { line: 1, ..Mail::default() })?);
@@ -281,15 +291,16 @@ impl Unpacker {
         self.add_hand_ins(at, Extent::Whole, bytes)
     }
 
-    fn add_sections(
+    async fn add_sections(
         &mut self,
-        at: Location,
+        at: Location<'_>,
         text: &[u8],
         sections: &[mail::Section],
     ) -> Result<(), Rejection> {
         let mut line = 1;
         let before = (self.source.parts.len(), self.source.envelopes.len());
         for section in sections {
+            pause().await;
             let bytes = &text[section.span.clone()];
             let message = (section.is_mail || section.is_mime).then(|| MessageParser::new().parse(bytes));
             let message = message.flatten();
@@ -301,7 +312,7 @@ impl Unpacker {
                 Some(_) | None => self.count_file()?,
             }
             match message.filter(|_| section.is_mime) {
-                Some(message) => self.add_message(inside, message.root(), line)?,
+                Some(message) => Box::pin(self.add_message(inside, message.root(), line)).await?,
                 None => self.add_bytes(inside, Extent::Lines(line), bytes)?,
             }
             line += bytes.iter().filter(|byte| **byte == b'\n').count();
@@ -312,7 +323,12 @@ impl Unpacker {
         Ok(())
     }
 
-    fn add_message(&mut self, at: Location, message: MessageRef, line: usize) -> Result<(), Rejection> {
+    async fn add_message(
+        &mut self,
+        at: Location<'_>,
+        message: MessageRef<'_>,
+        line: usize,
+    ) -> Result<(), Rejection> {
         for part in message.parts() {
             // A student may paste their hand-in as the subject, and a pasted mail may lack the empty line below its header.
             if has_marker(part.raw_headers()) {
@@ -322,7 +338,7 @@ impl Unpacker {
             match part.kind() {
                 PartKind::Message(nested) if inside.depth <= MAX_DEPTH => {
                     let mail = Some(self.add_envelope(at, read_sender(nested, line))?);
-                    self.add_message(Location { mail, ..inside }, nested, line)?;
+                    Box::pin(self.add_message(Location { mail, ..inside }, nested, line)).await?;
                 }
                 PartKind::Multipart if part.children().len() > 0 => {}
                 PartKind::Multipart => self.add_bytes(at, Extent::Body(line), part.raw_body())?,
@@ -342,7 +358,7 @@ impl Unpacker {
                 | PartKind::InlineBinary
                 | PartKind::Message(_) => {
                     let path = join(at.path, &name_attachment(part));
-                    self.add(Location { path: &path, ..inside }, Ok(&part.decoded()))?;
+                    self.add(Location { path: &path, ..inside }, Ok(&part.decoded())).await?;
                 }
             }
         }

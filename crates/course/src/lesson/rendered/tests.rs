@@ -4,6 +4,7 @@ use super::*;
 use crate::lesson::course::Course;
 use crate::lesson::data::OWN_COURSE_START;
 use crate::lesson::{json, languages};
+use crate::slices::{finish, finish_and_count};
 
 const LESSON: &str = "---\ntitle: One\nminutes: 5\nquestion: Who leads?\n---\n\n## First\n\nA [term](glossary:term) (§5.2).\n\n\
     ```show\ncluster 3\nnote \"Look\"\n```\n\n```notes 60s\nWait for hands.\n```\n";
@@ -46,7 +47,8 @@ fn a_rendered_course_withholds_exactly_what_a_site_does() {
         let [notes, hints, solutions] = [1, 2, 4].map(|bit| choice & bit != 0);
         let included = Included { notes, hints, solutions };
         let mut files = render(&COURSE, Included::ALL);
-        withhold(&mut files, included).unwrap();
+        let (outcome, slices) = finish_and_count(withhold(&mut files, included));
+        assert!(outcome.is_ok() && slices > files.keys().filter(|path| path.ends_with(".json")).count());
         assert_eq!(files, render(&COURSE, included), "{included:?}");
         let has = |text: &str| files.values().any(|file| file.contains(text));
         assert_eq!(["Warte auf", "Drücke", "Der Trick", "Schau"].map(has), [notes, hints, solutions, true]);
@@ -57,7 +59,7 @@ fn a_rendered_course_withholds_exactly_what_a_site_does() {
 fn what_was_withheld_stays_so_and_keeps_its_outline() {
     for included in [Included::ALL, Included::default()] {
         let mut files = render(&COURSE, Included::default());
-        withhold(&mut files, included).unwrap();
+        finish(withhold(&mut files, included)).unwrap();
         assert_eq!(files, render(&COURSE, Included::default()));
     }
 }
@@ -96,7 +98,7 @@ fn a_site_with_its_own_course_keeps_that_mark() {
     let mut files = render(&COURSE, Included::ALL);
     files.entry(INDEX.into()).and_modify(|index| index.replace_range(..1, OWN_COURSE_START));
     add(&mut files, &render(&[("b/lesson.md", LESSON)], Included::ALL)).unwrap();
-    withhold(&mut files, Included::default()).unwrap();
+    finish(withhold(&mut files, Included::default())).unwrap();
     assert!(files[INDEX].starts_with(OWN_COURSE_START));
     assert_eq!(list_ids(&files[INDEX], "lessons"), json!(["a", "b"]));
 }
@@ -106,7 +108,7 @@ fn a_damaged_file_is_refused_and_not_handed_out_with_its_secrets() {
     let mut files = render(&COURSE, Included::ALL);
     files.entry("challenge-crash.json".into()).and_modify(|text| _ = text.pop());
     assert_eq!(
-        withhold(&mut files, Included::default()),
+        finish(withhold(&mut files, Included::default())),
         Err(Damaged { path: "challenge-crash.json".into() })
     );
 }

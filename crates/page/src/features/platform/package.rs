@@ -1,46 +1,14 @@
-//! Writes the ZIP that a teacher uploads.
+//! Describes the ZIP that a teacher uploads. `public/pack.js` writes it, and adds the scripts of `public/scorm/`.
 
-use std::io::{Write, sink};
-
-use miniz_oxide::deflate::compress_to_vec;
-use rawzip::time::UtcDateTime;
-use rawzip::{CompressionMethod, ZipArchiveWriter};
-
+use crate::features::one_file::Contents;
 use crate::features::pictures::escape_xml;
 use crate::lesson::code::checksum;
 
-const MIRROR_SCRIPT: &str = include_str!("mirror.js");
-const SESSION_SCRIPT: &str = include_str!("session.js");
-/// The page is compressed text in base64, so a higher level would only take longer.
-const COMPRESSION_LEVEL: u8 = 1;
-/// The date of every file, 1 January 2000. Without one, the archive would have the invalid day 0 of month 0.
-const MODIFIED_SECONDS: i64 = 946_684_800;
-
-/// Returns the package around `page`, which is the one file that opens on the homework with this fragment.
-pub fn write(title: &str, fragment: &str, page: &[u8]) -> Vec<u8> {
-    let manifest = write_manifest(title, fragment);
-    let outer_page = write_outer_page(title, fragment);
-    let files = [
-        ("imsmanifest.xml", manifest.as_bytes()),
-        ("index.html", outer_page.as_bytes()),
-        ("mirror.js", MIRROR_SCRIPT.as_bytes()),
-        ("session.js", SESSION_SCRIPT.as_bytes()),
-        ("raftarium.html", page),
-    ];
-    write_archive(&files).expect("a vector takes everything")
-}
-
-fn write_archive(files: &[(&str, &[u8])]) -> Result<Vec<u8>, rawzip::Error> {
-    let mut archive = ZipArchiveWriter::new(Vec::new());
-    for (name, content) in files {
-        let file = archive.new_file(*name).last_modified(UtcDateTime::from_unix(MODIFIED_SECONDS));
-        let (mut entry, config) = file.compression_method(CompressionMethod::DEFLATE).start()?;
-        let mut counter = config.wrap(sink());
-        counter.write_all(content)?;
-        entry.write_all(&compress_to_vec(content, COMPRESSION_LEVEL))?;
-        entry.finish(counter.finish()?.1)?;
-    }
-    archive.finish()
+/// Makes a package of the one file that opens on a homework.
+pub fn wrap(homework: &mut Contents) {
+    let Contents { title, address, package, .. } = homework;
+    package.insert("imsmanifest.xml".into(), write_manifest(title, address));
+    package.insert("index.html".into(), write_outer_page(title, address));
 }
 
 /// Returns the manifest. The item's identifier never changes, because Moodle deletes the students' work if a new upload lacks it.

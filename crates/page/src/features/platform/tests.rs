@@ -2,9 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use miniz_oxide::inflate::decompress_to_vec;
-use rawzip::ZipArchive;
-
 use super::package;
 use super::record::{self, Record};
 use super::report::{Report, Score};
@@ -12,6 +9,7 @@ use super::state::{Opening, PlatformMsg, Standing};
 use crate::features::lessons::course::{Achievement, Course};
 use crate::features::lessons::homework::{Status, list_statuses, make_hand_in};
 use crate::features::lessons::progress::StepOutcome;
+use crate::features::one_file::Contents;
 use crate::lesson::code::checksum;
 use crate::lesson::hand_in::{HandIn, Sender};
 use crate::lesson::homework::{Item, MAX_ITEMS};
@@ -269,21 +267,15 @@ fn a_record_of_version_1_opens() {
 }
 
 #[test]
-fn the_package_has_the_files_of_its_manifest_and_its_title_stays_text() {
-    let zip = package::write("</title> & \u{1}é", "#homework=a&ask=\"", b"the page");
-    let archive = ZipArchive::from_slice(&zip).unwrap();
-    let mut files = BTreeMap::new();
-    for record in archive.entries() {
-        let record = record.unwrap();
-        let content = decompress_to_vec(archive.get_entry(record.wayfinder()).unwrap().data()).unwrap();
-        let name = String::from_utf8(record.file_path().as_bytes().to_vec()).unwrap();
-        files.insert(name, String::from_utf8(content).unwrap());
-    }
+fn the_manifest_lists_the_files_and_the_title_stays_text() {
+    let title = "</title> & \u{1}é".into();
+    let mut contents = Contents { title, address: "#homework=a&ask=\"".into(), ..Contents::default() };
+    package::wrap(&mut contents);
+    let mut files = contents.package;
     let manifest = files.remove("imsmanifest.xml").unwrap();
     let listed: Vec<&str> =
         manifest.split("<file href=\"").skip(1).flat_map(|it| it.split('"').next()).collect();
-    assert!(listed.len() == files.len() && listed.iter().all(|name| files.contains_key(*name)));
-    assert_eq!(files["raftarium.html"], "the page");
+    assert_eq!(listed, ["index.html", "mirror.js", "session.js", "raftarium.html"]);
     let title = "<title>&lt;/title&gt; &amp; \u{fffd}é</title>";
     assert!(manifest.contains(title) && files["index.html"].contains(title));
     assert!(files["index.html"].contains(r##"data-homework="#homework=a&amp;ask=&quot;""##));

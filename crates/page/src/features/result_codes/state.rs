@@ -1,5 +1,7 @@
 //! The state and actions of *Check result codes*.
 
+use std::fmt;
+use std::pin::Pin;
 use std::rc::Rc;
 
 use crate::features::lessons::data;
@@ -20,6 +22,23 @@ pub struct Marking {
     pub(super) closed: Option<Rc<Results>>,
     /// Every edition of every challenge, to judge result codes by.
     pub(super) editions: LoadState<Vec<Sheet>>,
+    pub(super) replay: Replay,
+}
+
+/// The judging of the open table's next code, if that has begun. A copy has none, and so begins that code again.
+#[derive(Default)]
+pub(super) struct Replay(pub Option<Pin<Box<dyn Future<Output = Judgement>>>>);
+
+impl Clone for Replay {
+    fn clone(&self) -> Replay {
+        Replay(None)
+    }
+}
+
+impl fmt::Debug for Replay {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Replay")
+    }
 }
 
 impl Marking {
@@ -70,7 +89,9 @@ pub struct Results {
     pub choices: Choices,
     /// What `text` and `files` hold. Empty if they are refused.
     pub class: Rc<Class>,
-    /// Why they are refused.
+    /// The outcome of [`Class::list_originals`], which each batch of verdicts needs.
+    pub originals: Rc<Vec<usize>>,
+    /// Why `text` and `files` are refused.
     pub refusal: Option<String>,
     pub roster: Rc<Roster>,
     /// The judgements so far, in the order of the class's submissions.

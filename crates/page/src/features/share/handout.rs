@@ -89,17 +89,18 @@ impl Handout {
     }
 
     /// Returns how the file differs from the page that saves it. `course` has that page's data in [`LESSONS_FOLDER`].
+    /// The work has [pauses](crate::slices).
     ///
     /// # Errors
     /// If the drafts have faults, or a file of the course is damaged. The error is a sentence.
-    pub fn to_contents(&self, course: &Files) -> Result<Contents, String> {
+    pub async fn to_contents(&self, course: &Files) -> Result<Contents, String> {
         let describe = |Damaged { path }| phrase!("handout.damaged", name = path).to_string();
         let mut prepared = course.clone();
         if let Some(drafts) = &self.drafts {
             rendered::add(&mut prepared, drafts.files_to_hand_out()?).map_err(describe)?;
         }
         if self.included != Included::ALL {
-            rendered::withhold(&mut prepared, self.included).map_err(describe)?;
+            rendered::withhold(&mut prepared, self.included).await.map_err(describe)?;
         }
         let mut files = BTreeMap::new();
         for (path, text) in prepared {
@@ -116,7 +117,7 @@ impl Handout {
         };
         // Without a run, this leaves out the one of the file that saves this file.
         files.insert(ATTACHED_RUN_PATH.into(), run);
-        Ok(Contents { title: self.title.clone(), address, files })
+        Ok(Contents { title: self.title.clone(), address, files, package: BTreeMap::new() })
     }
 }
 

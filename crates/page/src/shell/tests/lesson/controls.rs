@@ -15,6 +15,7 @@ use crate::model::action::{Action, ToolAction};
 use crate::model::layout::Tool;
 use crate::model::reply::Reply;
 use crate::script::{self, Line};
+use crate::slices::finish;
 use crate::story;
 
 /// Opens a challenge, and presses buttons of its box, each given by its label and its target.
@@ -221,7 +222,7 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
     };
     let mut withheld = course();
     withheld.withhold(Included { solutions: false, ..Included::ALL });
-    assert!(verify_code(withheld.editions(), code).is_ok());
+    assert!(finish(verify_code(withheld.editions(), code)).is_ok());
 
     let mut presented = open_without_solution("elect-s3");
     presented.surface.is_presenting = true;

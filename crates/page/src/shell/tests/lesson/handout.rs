@@ -13,6 +13,7 @@ use crate::model::action::OpenAction;
 use crate::model::input::Input;
 use crate::page_fixture::at_address;
 use crate::recording::link::locks::Locks;
+use crate::slices::finish;
 
 const CHALLENGE: &str = "---\ntitle: Mine\nlevel: 1\npar: 1\n---\nCrash one (§5.2).\n```show\ncluster 3\n```\n\
     ```do\nThe last is down.\ngoal: S3 state=crashed\nhint: HINT\n```\n```solution\nnote \"SOLUTION\"\nkill S3\n```\n";
@@ -42,7 +43,7 @@ fn the_students_file_has_the_course_of_a_teachers_site() {
     let handout = Handout::new("Week 1", Opening::Address(String::new()), Audience::Students, None);
     let mut site = course();
     site.withhold(Included::default());
-    let saved = list_course(files(), &handout.to_contents(files()).unwrap());
+    let saved = list_course(files(), &finish(handout.to_contents(files())).unwrap());
     for (name, text) in json::files(&site) {
         assert!(saved[&name] == text, "{name}");
     }
@@ -55,7 +56,7 @@ fn a_homework_has_the_teachers_challenge_without_what_is_locked() {
     {
         let fragment = format!("#homework=mine&locks={locks}");
         let handout = Handout::of_homework(&fragment, Locks::read(locks), model.services.drafts.clone());
-        let contents = handout.to_contents(files()).unwrap();
+        let contents = finish(handout.to_contents(files())).unwrap();
         assert_eq!(contents.address, fragment);
         let course = list_course(files(), &contents);
         assert_eq!(find_secrets(&course), secrets);
@@ -67,7 +68,7 @@ fn a_homework_has_the_teachers_challenge_without_what_is_locked() {
 fn a_file_from_a_file_keeps_its_lessons_and_regains_nothing() {
     let save = |course: &Files, audience, drafts| {
         let handout = Handout::new("Week 1", Opening::Address(String::new()), audience, drafts);
-        list_course(course, &handout.to_contents(course).unwrap())
+        list_course(course, &finish(handout.to_contents(course)).unwrap())
     };
     let teachers = save(files(), Audience::Teacher, open_folder(CHALLENGE).services.drafts);
     assert_eq!(find_secrets(&teachers), [true; 3]);
@@ -80,10 +81,14 @@ fn a_file_from_a_file_keeps_its_lessons_and_regains_nothing() {
 #[test]
 fn a_run_that_is_too_large_for_a_link_is_attached_to_this_file_only() {
     let run = Opening::Run { name: "Q&A #1".into(), text: "kill S3".into() };
-    let contents = Handout::new("Q&A", run, Audience::Teacher, None).to_contents(&Files::new()).unwrap();
+    let contents =
+        finish(Handout::new("Q&A", run, Audience::Teacher, None).to_contents(&Files::new())).unwrap();
     assert_eq!(read_attached_name(&contents.address).unwrap(), "Q&A #1");
     assert_eq!(contents.files[ATTACHED_RUN_PATH].as_deref(), Some("kill S3"));
-    assert_eq!(Handout::of_page(None).to_contents(&Files::new()).unwrap().files[ATTACHED_RUN_PATH], None);
+    assert_eq!(
+        finish(Handout::of_page(None).to_contents(&Files::new())).unwrap().files[ATTACHED_RUN_PATH],
+        None
+    );
 }
 
 #[test]
@@ -104,8 +109,9 @@ fn a_script_error_has_its_line_and_keeps_the_file_from_a_class() {
     for model in [from_file, open_folder(&faulty)] {
         let drafts = model.services.drafts.unwrap();
         assert!(drafts.is_from_author());
-        let refusal =
-            Handout::of_homework("#homework=mine", Locks::default(), Some(drafts)).to_contents(files());
+        let refusal = finish(
+            Handout::of_homework("#homework=mine", Locks::default(), Some(drafts)).to_contents(files()),
+        );
         assert!(refusal.unwrap_err().contains("challenges/mine.md, line 17"));
     }
 }

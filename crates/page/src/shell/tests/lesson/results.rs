@@ -1,11 +1,15 @@
 //! The table of result codes.
 
+use std::sync::atomic::{AtomicU32, Ordering};
+
 use super::*;
 use crate::features::result_codes::state::MarksAction;
+use crate::lesson::code::Code;
 use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
 use crate::page_fixture::{self, run_command_line};
+use crate::raft::Time;
 
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {
@@ -94,4 +98,27 @@ fn a_shared_link_checks_its_code() {
     assert_eq!(table(&mut friend), [(String::new(), true)]);
     learn(&mut friend, LessonAction::Leave);
     assert!(friend.visitor.marking.results().is_none());
+}
+
+#[test]
+fn a_long_solution_is_judged_over_several_turns_and_never_for_another_text() {
+    static MILLIS: AtomicU32 = AtomicU32::new(0);
+    let short = RELEASED_CODES.lines().find(|line| line.starts_with("elect-s3.")).unwrap();
+    let mut long = Code::read(short).unwrap();
+    long.end = (Time(20_000_000), 7);
+    let mut model = new_model();
+    learn(&mut model, MarksAction::Show(Some(long.print())));
+    serve_requested_files(&mut model);
+    model.services.stopwatch = || f64::from(MILLIS.fetch_add(20, Ordering::Relaxed));
+    let judge = |model: &mut Model| {
+        learn(model, Input::JudgeNext);
+        model.visitor.marking.results().unwrap().judgements.first().map(|it| it.verdict.is_ok())
+    };
+    assert_eq!([judge(&mut model), judge(&mut model)], [None; 2]);
+    assert_eq!((0..100).find_map(|_| judge(&mut model)), Some(false));
+
+    learn(&mut model, MarksAction::Show(Some(format!("Eve: {}", long.print()))));
+    assert_eq!(judge(&mut model), None);
+    learn(&mut model, MarksAction::Show(Some(short.into())));
+    assert_eq!((0..100).find_map(|_| judge(&mut model)), Some(true));
 }
