@@ -1,7 +1,9 @@
 //! The field for a class's result codes, and the table of their verdicts.
 
 mod marks;
+mod pages;
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
@@ -10,7 +12,7 @@ use yew::prelude::*;
 
 use crate::lesson::code::VerifyError;
 use crate::lesson::marks::name_or_number;
-use crate::lesson::pasted::{Place, Unused};
+use crate::lesson::pasted::Class;
 use crate::lesson::verdict::Accepted;
 use crate::script::print_span;
 use crate::ui::browser::dropped_files;
@@ -20,8 +22,8 @@ use crate::ui::state::features::result_codes::state::{Marking, MarksAction, Resu
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
-
-use crate::words::language::{Slot, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
+use pages::Pages;
 
 /// More files than this are only counted.
 const MAX_NAMED_FILES: usize = 5;
@@ -120,37 +122,47 @@ fn Table(TableProps { results, send }: &TableProps) -> Html {
         all if is_busy => phrase!("codes.progress", n = done, all = all).to_string(),
         all => phrase!("codes.summary", n = solved, all = all).to_string(),
     };
+    let own = results.clone();
+    let verdicts = Callback::from(move |rows| draw_verdicts(&own, rows));
     html! {
         <>
             <p role="status" aria-busy={is_busy.to_string()}>{ summary }</p>
             { marks::column_choice(&results.roster, send) }
             { marks::view(results, send) }
-            if !is_busy && done > 0 { { draw_unused(&results.class.unused) }{ draw_skipped(&results.class.skipped) }{ draw_verdicts(results) } }
+            if !is_busy && done > 0 {
+                { draw_list(results, phrase!("codes.unused"), results.class.unused.len(), describe_unused) }
+                { draw_list(results, phrase!("codes.skipped"), results.class.skipped.len(), describe_skipped) }
+                <h3>{ phrase!("codes.all").text() }</h3>
+                <Pages count={done} draw={verdicts} />
+            }
         </>
     }
 }
 
-fn draw_unused(files: &[Unused]) -> Html {
-    html! {
-        if !files.is_empty() {
-            <p>{ phrase!("codes.unused").text() }</p>
-            <ul class="skipped-rows">{ for files.iter().map(|file| html! { <li>{ file.describe() }</li> }) }</ul>
-        }
-    }
+/// Draws a list with this number of items, unless that is zero. `describe` returns the item at a position.
+fn draw_list(
+    results: &Rc<Results>,
+    title: Phrase,
+    count: usize,
+    describe: fn(&Class, usize) -> String,
+) -> Html {
+    let class = results.class.clone();
+    let draw = Callback::from(move |rows: Range<usize>| {
+        html! { <ul class="skipped-rows">{ for rows.map(|at| html! { <li>{ describe(&class, at) }</li> }) }</ul> }
+    });
+    html! { if count > 0 { <p>{ title.text() }</p><Pages {count} {draw} /> } }
 }
 
-fn draw_skipped(lines: &[(Place, String)]) -> Html {
-    let item =
-        |(place, text): &(Place, String)| html! { <li>{ format!("{}: {text}", place.describe()) }</li> };
-    html! {
-        if !lines.is_empty() {
-            <p>{ phrase!("codes.skipped").text() }</p>
-            <ul class="skipped-rows">{ for lines.iter().map(item) }</ul>
-        }
-    }
+fn describe_unused(class: &Class, position: usize) -> String {
+    class.unused[position].describe()
 }
 
-fn draw_verdicts(Results { roster, judgements, .. }: &Results) -> Html {
+fn describe_skipped(class: &Class, position: usize) -> String {
+    let (place, text) = &class.skipped[position];
+    format!("{}: {text}", place.describe())
+}
+
+fn draw_verdicts(Results { roster, judgements, .. }: &Results, rows: Range<usize>) -> Html {
     let headings = [
         phrase!("codes.name"),
         phrase!("codes.verdict"),
@@ -158,18 +170,12 @@ fn draw_verdicts(Results { roster, judgements, .. }: &Results) -> Html {
         phrase!("codes.actions"),
         phrase!("codes.par"),
     ];
-    let rows = judgements
-        .iter()
-        .enumerate()
-        .map(|(at, it)| row(name_or_number(roster.get_name(at), at), &it.verdict));
+    let rows = rows.map(|at| row(name_or_number(roster.get_name(at), at), &judgements[at].verdict));
     html! {
-        <>
-            <h3>{ phrase!("codes.all").text() }</h3>
-            <table>
-                <thead><tr>{ for headings.map(|heading| html! { <th scope="col">{ heading.text() }</th> }) }</tr></thead>
-                <tbody>{ for rows }</tbody>
-            </table>
-        </>
+        <table>
+            <thead><tr>{ for headings.map(|heading| html! { <th scope="col">{ heading.text() }</th> }) }</tr></thead>
+            <tbody>{ for rows }</tbody>
+        </table>
     }
 }
 

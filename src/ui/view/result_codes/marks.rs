@@ -1,8 +1,12 @@
 //! The list of marks: a row for each student, and a column for each lesson or challenge.
 
+use std::ops::Range;
+use std::rc::Rc;
+
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::pages::Pages;
 use crate::lesson::marks::{Column, Mark, Marks, Namesakes, Roster, Row};
 use crate::ui::state::features::result_codes::state::{MarksAction, Results};
 use crate::ui::state::model::msg::Msg;
@@ -39,16 +43,21 @@ pub(super) fn column_choice(roster: &Roster, send: &Callback<Msg>) -> Html {
     }
 }
 
-pub(super) fn view(results: &Results, send: &Callback<Msg>) -> Html {
+pub(super) fn view(results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     match &results.marks {
         None => Html::default(),
         Some(Err(why)) => html! { <p class="refused" role="alert">{ why }</p> },
-        Some(Ok(marks)) => draw_list(marks, results.opened, send),
+        Some(Ok(marks)) => draw_list(marks, results, send),
     }
 }
 
-fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html {
-    let headings = marks.list_headings().into_iter().map(|text| html! { <th scope="col">{ text }</th> });
+fn draw_list(marks: &Marks, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
+    let is_opened =
+        |mark: &Mark| matches!(*mark, Mark::Solved { submission, .. } if results.opened == Some(submission));
+    let wanted = marks.rows.iter().position(|row| row.marks.iter().any(is_opened)).unwrap_or_default();
+    let results = results.clone();
+    let send_row = send.clone();
+    let draw = Callback::from(move |rows| draw_table(&results, rows, &send_row));
     html! {
         <>
             <div class="row marks-title">
@@ -57,15 +66,23 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
                 { button("btn", phrase!("codes.marks.save").text(), MarksAction::Save.into(), send) }
             </div>
             <p class="class-size" aria-live="polite">{ marks.describe_size() }</p>
-            <div class="mark-list" role="region" aria-label={phrase!("codes.marks").text()} tabindex="0">
-                <table>
-                    <thead><tr>{ for headings }</tr></thead>
-                    <tbody>{ for marks.rows.iter().map(|row| draw_row(row, marks, opened, send)) }</tbody>
-                </table>
-            </div>
+            <Pages count={marks.rows.len()} {wanted} {draw} />
             <p>{ phrase!("codes.identical.note").text() }</p>
             if marks.rows.iter().any(|row| row.marks.contains(&Mark::Finished)) { <p>{ phrase!("codes.lesson.note").text() }</p> }
         </>
+    }
+}
+
+fn draw_table(results: &Results, rows: Range<usize>, send: &Callback<Msg>) -> Html {
+    let Some(Ok(marks)) = &results.marks else { return Html::default() };
+    let headings = marks.list_headings().into_iter().map(|text| html! { <th scope="col">{ text }</th> });
+    html! {
+        <div class="mark-list" role="region" aria-label={phrase!("codes.marks").text()} tabindex="0">
+            <table>
+                <thead><tr>{ for headings }</tr></thead>
+                <tbody>{ for marks.rows[rows].iter().map(|row| draw_row(row, marks, results.opened, send)) }</tbody>
+            </table>
+        </div>
     }
 }
 
