@@ -2,8 +2,8 @@
 
 use raftarium::raft::effect::RequestId;
 use raftarium::raft::membership::Change;
-use raftarium::raft::message::{AppendEntries, ReadIndexReply};
-use raftarium::raft::note::Note;
+use raftarium::raft::message::{AppendEntries, ReadIndexReply, VoteReply};
+use raftarium::raft::note::{Note, Rejection};
 use raftarium::raft::{Configuration, Durable, Effect, Input, Message, Options, Rules, Server};
 use raftarium::raft::{Index, Micros, RandomSource, ServerId, Term, Time};
 use raftarium_node::live::settings::ClusterInfo;
@@ -84,6 +84,30 @@ fn check_change_foretells_what_a_change_does() {
         step(&mut server, Input::ElectionTimeout);
     }
     assert_eq!(accepted, [false, false, false, true, false, true, false, true]);
+}
+
+#[test]
+fn commands_that_are_proposed_together_share_a_write_and_a_message() {
+    let mut leader = server(2);
+    leader.options = Options { noop: false, max_uncommitted: 3, ..Options::default() };
+    step(&mut leader, Input::ElectionTimeout);
+    let vote = Message::RequestVoteReply(VoteReply { term: Term(1), vote_granted: true, number: 0 });
+    step(&mut leader, Input::Receive { from: ServerId(2), message: vote });
+
+    let mut effects = Vec::new();
+    let proposals = (0..4).map(|number| (RequestId(number.into()), [number].into()));
+    leader.propose_all(Time(0), &mut Shortest, proposals, &mut effects);
+    effects.retain(|effect| !matches!(effect, Effect::Note(_)));
+    let [
+        Effect::Persist(_, write),
+        Effect::Reject { request: RequestId(3), why: Rejection::Busy },
+        Effect::Send { message: Message::AppendEntries(sent), .. },
+    ] = &effects[..]
+    else {
+        panic!("{effects:?}");
+    };
+    assert_eq!(sent.entries.len(), 3);
+    assert_eq!(write.entries, Some((Index(1), sent.entries.clone())));
 }
 
 #[test]

@@ -46,7 +46,8 @@
 //!
 //! A [`Server`] is a value. Its method [`step`](Server::step) handles every input: it takes the
 //! time, a random source and the input, and returns the effects in order. A server never waits, never asks the time,
-//! holds no randomness of its own, and does not know what a command means.
+//! holds no randomness of its own, and does not know what a command means. If several commands wait, pass them to
+//! [`propose_all`](Server::propose_all), which makes one step and one write of them.
 //!
 //! Most programs should use [`replica`](crate::replica), which does the work below for them.
 //!

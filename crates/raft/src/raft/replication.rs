@@ -20,17 +20,23 @@ use super::step_context::StepContext;
 use super::{Index, ServerId, Term, Time};
 
 impl Server {
-    /// If command received from client: append entry to local log (Figure 2, leaders).
-    pub(super) fn propose(&mut self, request: RequestId, command: Arc<[u8]>, context: &mut StepContext) {
+    /// If command received from client: append entry to local log (Figure 2, leaders). Returns `false` if the command
+    /// is rejected.
+    pub(super) fn propose(
+        &mut self,
+        request: RequestId,
+        command: Arc<[u8]>,
+        context: &mut StepContext,
+    ) -> bool {
         if let Some(why) = self.rejection(context) {
             context.reject(request, why);
-            return;
+            return false;
         }
         let index = self.append(Payload::Command(command), context);
         if let Role::Leader(leader) = &mut self.role {
             leader.requests.push_back((index, request));
         }
-        self.replicate_to_all(context);
+        true
     }
 
     fn rejection(&self, context: &mut StepContext) -> Option<Rejection> {

@@ -152,6 +152,26 @@ impl Server {
         self.handle(input, StepContext::new(now, chance, effects));
     }
 
+    /// Handles several commands in one step. Each is appended or rejected like an [`Input::Propose`], but they share
+    /// one write, and travel to the followers together (D 10.2.2).
+    pub fn propose_all(
+        &mut self,
+        now: Time,
+        chance: &mut dyn RandomSource,
+        proposals: impl IntoIterator<Item = (RequestId, Arc<[u8]>)>,
+        effects: &mut Vec<Effect>,
+    ) {
+        let mut context = StepContext::new(now, chance, effects);
+        let mut has_appended = false;
+        for (request, command) in proposals {
+            has_appended |= self.propose(request, command, &mut context);
+        }
+        if has_appended {
+            self.replicate_to_all(&mut context);
+        }
+        self.finish_step(&mut context);
+    }
+
     #[inline(always)]
     pub(super) fn handle(&mut self, input: Input, mut context: StepContext) {
         match input {
@@ -159,7 +179,11 @@ impl Server {
             Input::ElectionTimeout => self.on_election_timeout(&mut context),
             Input::HeartbeatTimeout => self.on_heartbeat_timeout(&mut context),
             Input::Receive { from, message } => self.receive(from, message, &mut context),
-            Input::Propose { request, command } => self.propose(request, command, &mut context),
+            Input::Propose { request, command } => {
+                if self.propose(request, command, &mut context) {
+                    self.replicate_to_all(&mut context);
+                }
+            }
             Input::Read { request, as_follower: false } => self.read(request, &mut context),
             Input::Read { request, as_follower: true } => self.read_as_follower(request, &mut context),
             Input::Change(change) => self.change(change, &mut context),
@@ -168,10 +192,15 @@ impl Server {
             Input::CompactRoutinely { index, data } => self.compact(index, data, true, &mut context),
             Input::Synced(write) => self.synced(write, &mut context),
         }
+        self.finish_step(&mut context);
+    }
+
+    #[inline]
+    fn finish_step(&mut self, context: &mut StepContext) {
         if !self.rules.keep(Rule::ApplyInOrder) {
-            self.apply_up_to(self.log.last_index(), &mut context);
+            self.apply_up_to(self.log.last_index(), context);
         }
-        self.persist(&mut context);
+        self.persist(context);
     }
 
     /// Returns when the host must next pass `Input::Due`, on the server's clock; `None` if no timer is set.
