@@ -9,7 +9,7 @@ use super::content::{Header, Kind};
 use super::encoding::Blob;
 use super::limits::MAX_BATCH_BYTES;
 use super::packet::Body;
-use super::peers::ME;
+use super::peers::{ME, Peer};
 use super::sessions::Session;
 use super::{MAX_COMMAND_BYTES, MAX_OPEN_REQUESTS, Refusal, Replica};
 use crate::raft::effect::RequestId;
@@ -161,12 +161,27 @@ impl Replica {
         if !self.server.is_leader() {
             return Err(Refusal::NotLeader);
         }
-        let uncommitted = self.server.log.last_index().0.saturating_sub(self.server.commit_index.0);
-        if uncommitted >= MAX_UNCOMMITTED || self.is_transferring() {
+        if self.room_in_log() == 0 {
             return Err(Refusal::Busy);
         }
         self.step(Input::Propose { request, command });
         Ok(())
+    }
+
+    /// Appends entries in one step of the core. They must fit into the [room in the log](Replica::room_in_log).
+    fn append_all(&mut self, commands: Vec<Arc<[u8]>>) {
+        let proposals = commands.into_iter().map(|command| (UNANSWERED, command));
+        self.server.propose_all(self.now, &mut self.random, proposals, &mut self.effects);
+        self.route_effects();
+    }
+
+    /// Returns the number of entries that this node can append now; zero unless it leads.
+    fn room_in_log(&self) -> usize {
+        if !self.server.is_leader() || self.is_transferring() {
+            return 0;
+        }
+        let uncommitted = self.server.log.last_index().0.saturating_sub(self.server.commit_index.0);
+        MAX_UNCOMMITTED.saturating_sub(uncommitted) as usize
     }
 
     pub(super) fn send_commands(&mut self, leader: ServerId, is_new_leader: bool) {
@@ -183,16 +198,15 @@ impl Replica {
     }
 
     fn append_own_commands(&mut self) {
-        while self.commands.sent < self.commands.open.len().min(MAX_IN_FLIGHT) {
-            let Proposal { kind, data, .. } = &self.commands.open[self.commands.sent];
-            let number = self.commands.done + self.commands.sent as u64 + 1;
-            let header =
-                Header::Numbered { node: &self.peers[ME].id, session: self.session, number, kind: *kind };
-            if self.append(UNANSWERED, header.join(&data.0)).is_err() {
-                return;
-            }
-            self.commands.sent += 1;
+        let Commands { open, done, sent, .. } = &self.commands;
+        let end = open.len().min(MAX_IN_FLIGHT).min(sent + self.room_in_log());
+        if end <= *sent {
+            return;
         }
+        let unsent = open.range(*sent..end).map(|open| (open.kind, &open.data));
+        let commands = add_headers(&self.peers[ME].id, self.session, done + *sent as u64 + 1, unsent);
+        self.commands.sent = end;
+        self.append_all(commands);
     }
 
     fn forward_batch(&mut self, leader: ServerId) {
@@ -216,20 +230,19 @@ impl Replica {
         if !self.server.configuration().contains(from) {
             return;
         }
-        let (node, by) = (self.peers.id(from), (self.server.current_term, batch.session));
-        for (number, (kind, data)) in (batch.first..).zip(&batch.commands) {
-            let appended = &self.peers[from].appended;
-            if appended.by == by && number <= appended.number {
-                continue;
-            }
-            let header = Header::Numbered { node: &node, session: batch.session, number, kind: *kind };
-            if self.append(UNANSWERED, header.join(&data.0)).is_err() {
-                return;
-            }
-            self.peers[from].appended = Appended { by, number };
-            self.commands.unannounced.retain(|(follower, _)| *follower != from);
-            self.commands.unannounced.push((from, self.server.log.last_index()));
+        let by = (self.server.current_term, batch.session);
+        let Peer { id, appended, .. } = &self.peers[from];
+        let first = if appended.by == by { batch.first.max(appended.number + 1) } else { batch.first };
+        let new = (batch.first..).zip(&batch.commands).filter(|(number, _)| *number >= first);
+        let new = new.map(|(_, (kind, data))| (*kind, data)).take(self.room_in_log());
+        let commands = add_headers(id, batch.session, first, new);
+        if commands.is_empty() {
+            return;
         }
+        self.peers[from].appended = Appended { by, number: first + commands.len() as u64 - 1 };
+        self.append_all(commands);
+        self.commands.unannounced.retain(|(follower, _)| *follower != from);
+        self.commands.unannounced.push((from, self.server.log.last_index()));
     }
 
     /// Sends heartbeats when a follower's commands are committed and it holds them. The core would report the commit
@@ -262,4 +275,18 @@ impl Replica {
             _ => Ok(()),
         }
     }
+}
+
+/// Turns a session's commands into those of the core, numbered from `first`.
+fn add_headers<'a>(
+    node: &str,
+    session: Session,
+    first: u64,
+    commands: impl Iterator<Item = (Kind, &'a Blob)>,
+) -> Vec<Arc<[u8]>> {
+    let mut buffer = Vec::with_capacity(256);
+    let join = |(number, (kind, data)): (u64, (Kind, &Blob))| {
+        Header::Numbered { node, session, number, kind }.join_in(&mut buffer, &data.0)
+    };
+    (first..).zip(commands).map(join).collect()
 }

@@ -32,9 +32,15 @@ pub(crate) enum Kind {
 impl Header<'_> {
     /// Returns the core's command with this header and these bytes.
     pub fn join(&self, data: &[u8]) -> Arc<[u8]> {
-        let mut command = encode(self, Vec::with_capacity(64 + data.len()));
-        command.extend_from_slice(data);
-        command.into()
+        self.join_in(&mut Vec::with_capacity(64 + data.len()), data)
+    }
+
+    /// Like [`join`](Header::join), with a buffer that can serve many commands.
+    pub fn join_in(&self, buffer: &mut Vec<u8>, data: &[u8]) -> Arc<[u8]> {
+        buffer.clear();
+        encode(self, buffer);
+        buffer.extend_from_slice(data);
+        buffer[..].into()
     }
 
     /// Splits a command of the core into its header and the caller's bytes; `None` if it has no header.

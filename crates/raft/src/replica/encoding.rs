@@ -16,16 +16,15 @@ const MAX_NUMBER: u64 = 1 << 52;
 pub(crate) struct Blob(#[serde(with = "crate::raft::bulk_bytes")] pub Arc<[u8]>);
 
 /// Appends a value's encoding to `bytes`.
-pub(super) fn encode(value: &impl Serialize, mut bytes: Vec<u8>) -> Vec<u8> {
-    postcard::to_extend(value, &mut bytes).expect("all lengths are known, and a vector grows");
-    bytes
+pub(super) fn encode(value: &impl Serialize, bytes: &mut Vec<u8>) {
+    postcard::to_extend(value, bytes).expect("all lengths are known, and a vector grows");
 }
 
 /// Encodes a value with the version and the checksum.
 pub(super) fn seal(value: &impl Serialize) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(256);
     bytes.push(FORMAT_VERSION);
-    let mut bytes = encode(value, bytes);
+    encode(value, &mut bytes);
     bytes.extend_from_slice(&checksum(&bytes));
     bytes
 }

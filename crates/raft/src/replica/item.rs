@@ -20,7 +20,7 @@ pub(crate) struct Item {
 enum ItemPayload {
     Noop,
     Command(Blob),
-    Members(Members),
+    Members(Box<Members>),
 }
 
 /// A configuration. It is never joint, because a replica changes one voter at a time.
@@ -65,20 +65,24 @@ impl Peers {
         Ok(Arc::new(configuration))
     }
 
-    pub fn name_entry(&self, entry: &Entry) -> Item {
-        let payload = match &entry.payload {
+    #[inline]
+    pub fn name_entry(&self, entry: Entry) -> Item {
+        let payload = match entry.payload {
             Payload::Noop => ItemPayload::Noop,
-            Payload::Command(command) => ItemPayload::Command(Blob(command.clone())),
-            Payload::Configuration(configuration) => ItemPayload::Members(self.name_members(configuration)),
+            Payload::Command(command) => ItemPayload::Command(Blob(command)),
+            Payload::Configuration(configuration) => {
+                ItemPayload::Members(self.name_members(&configuration).into())
+            }
         };
         Item { term: entry.term, payload }
     }
 
-    pub fn number_entry(&mut self, item: &Item) -> Result<Entry, IdError> {
-        let payload = match &item.payload {
+    #[inline]
+    pub fn number_entry(&mut self, item: Item) -> Result<Entry, IdError> {
+        let payload = match item.payload {
             ItemPayload::Noop => Payload::Noop,
-            ItemPayload::Command(command) => Payload::Command(command.0.clone()),
-            ItemPayload::Members(members) => Payload::Configuration(self.number_members(members)?),
+            ItemPayload::Command(command) => Payload::Command(command.0),
+            ItemPayload::Members(members) => Payload::Configuration(self.number_members(&members)?),
         };
         Ok(Entry { term: item.term, stamp: Time(0), payload })
     }

@@ -24,3 +24,6 @@ pub const MAX_OPEN_REQUESTS: usize = 1 << 16;
 /// The maximum size of the entries, commands or snapshot chunk in one packet. In base64 that stays below the 100 kB
 /// that Express accepts by default.
 pub(super) const MAX_BATCH_BYTES: usize = 48 << 10;
+
+/// The maximum number of effects for which an emptied list keeps its memory.
+pub(super) const MAX_SPARE_EFFECTS: usize = 2048;

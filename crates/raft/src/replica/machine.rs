@@ -6,6 +6,7 @@ use super::commands::DIRECT;
 use super::content::{Header, Kind};
 use super::disks::KnownDisk;
 use super::encoding::encode;
+use super::limits::MAX_SPARE_EFFECTS;
 use super::peers::ME;
 use super::sessions::Sessions;
 use super::{Event, Notice, Refusal, Replica};
@@ -65,7 +66,8 @@ impl Replica {
         let mut disks = self.peers.known_disks();
         disks.retain(|known| known.is_in_log_up_to(self.machine.applied));
         let header: SnapshotHeader = (self.machine.sessions.clone(), disks);
-        let mut data = encode(&header, Vec::new());
+        let mut data = Vec::new();
+        encode(&header, &mut data);
         data.extend_from_slice(state);
         self.step(Input::CompactRoutinely { index: self.machine.applied, data: data.into() });
     }
@@ -86,7 +88,9 @@ impl Replica {
     }
 
     pub(super) fn run_state_machine(&mut self) {
-        for effect in std::mem::take(&mut self.machine.effects) {
+        let mut effects = std::mem::take(&mut self.machine.effects);
+        self.events.reserve(effects.len());
+        for effect in effects.drain(..) {
             match effect {
                 _ if self.machine.is_halted || self.is_stopped => {}
                 Effect::Apply { index, entry, request } => {
@@ -106,6 +110,10 @@ impl Replica {
                 Effect::Reject { .. } | Effect::Persist(..) | Effect::Send { .. } | Effect::Note(_) => {}
             }
         }
+        // The list is kept for its memory.
+        effects.shrink_to(MAX_SPARE_EFFECTS);
+        effects.append(&mut self.machine.effects);
+        self.machine.effects = effects;
     }
 
     fn apply(&mut self, command: &[u8], request: Option<RequestId>) {

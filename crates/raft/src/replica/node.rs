@@ -9,6 +9,7 @@ use super::commands::Commands;
 use super::encoding::hash;
 use super::founding::Initialization;
 use super::history::Mark;
+use super::limits::MAX_SPARE_EFFECTS;
 use super::machine::Machine;
 use super::peers::{ME, Peers};
 use super::reads::Reads;
@@ -79,6 +80,8 @@ pub struct Replica {
     tick_at: Time,
     /// Whether something has happened that the next poll must handle.
     pub(super) needs_poll: bool,
+    /// Where the core puts its effects. It is empty between steps, and is kept for its memory.
+    pub(super) effects: Vec<Effect>,
     pub(super) events: Vec<Event>,
 }
 
@@ -125,6 +128,7 @@ impl Replica {
             reported: (Role::Follower, None),
             tick_at: now,
             needs_poll: true,
+            effects: Vec::new(),
             events: Vec::new(),
             session,
             settings,
@@ -236,13 +240,19 @@ impl Replica {
         self.now = self.now.max(now + self.origin);
     }
 
-    /// Gives the core an input, and passes each effect to the part that carries it out.
+    /// Gives the core an input, and routes its effects.
     pub(super) fn step(&mut self, input: Input) {
-        let (mut effects, mut has_new_members) = (Vec::new(), false);
-        self.server.step(self.now, &mut self.random, input, &mut effects);
-        for effect in effects {
+        self.server.step(self.now, &mut self.random, input, &mut self.effects);
+        self.route_effects();
+    }
+
+    /// Passes each effect of the core's latest step to the part that carries it out.
+    pub(super) fn route_effects(&mut self) {
+        let mut effects = std::mem::take(&mut self.effects);
+        let mut has_new_members = false;
+        for effect in effects.drain(..) {
             match effect {
-                Effect::Persist(id, write) => self.writes.add(id, &write),
+                Effect::Persist(id, write) => self.writes.add(id, write),
                 Effect::Send { to, message, .. } => self.send_message(to, message),
                 Effect::Note(note) => has_new_members |= changes_members(&note),
                 Effect::Apply { .. } | Effect::Restore(_) | Effect::Read { .. } | Effect::Reject { .. } => {
@@ -250,6 +260,8 @@ impl Replica {
                 }
             }
         }
+        effects.shrink_to(MAX_SPARE_EFFECTS);
+        self.effects = effects;
         if has_new_members || self.reported != (self.role(), self.leadership()) {
             self.report_status();
         }

@@ -222,7 +222,7 @@ impl Append {
     /// the leader goes on from there.
     fn new(request: AppendEntries, peers: &Peers) -> Append {
         let (mut items, mut bytes) = (Vec::with_capacity(request.entries.len()), 0);
-        for item in request.entries.iter().map(|entry| peers.name_entry(entry)) {
+        for item in request.entries.into_iter().map(|entry| peers.name_entry(entry)) {
             bytes += item.size();
             if bytes > MAX_BATCH_BYTES && !items.is_empty() {
                 break;
@@ -245,7 +245,7 @@ impl Append {
     pub(super) fn into_message(self, leader_id: ServerId, peers: &mut Peers) -> Result<Message, IdError> {
         let Append { term, prev_log_index, prev_log_term, items, leader_commit, round, number } = self;
         let mut entries = Vec::with_capacity(items.len());
-        for item in &items {
+        for item in items {
             entries.push(peers.number_entry(item)?);
         }
         Ok(Message::AppendEntries(AppendEntries {

@@ -11,7 +11,7 @@ use super::sessions::Session;
 use super::{Event, IdError, Record, Replica, StartError};
 use crate::raft::effect::{Snapshot, Write, WriteId};
 use crate::raft::log::{Log, Prefix};
-use crate::raft::{Configuration, Durable, Index, Input, ServerId, Time};
+use crate::raft::{Configuration, Durable, Entry, Index, Input, ServerId, Time};
 
 /// The maximum number of packets that wait for a write. If the disk hangs, the oldest are lost.
 const MAX_HELD_PACKETS: usize = 1 << 16;
@@ -23,8 +23,9 @@ pub(super) struct Writes {
     wanted: u64,
     begun: u64,
     done: u64,
-    /// The first index that has changed since the last write began.
-    changed_from: Option<Index>,
+    /// The entries that have changed since the last write began, and the index of the first. `None` if there are none,
+    /// or if the next write is whole.
+    changed: Option<(Index, Vec<Entry>)>,
     /// Whether the next write replaces all earlier ones.
     is_whole: bool,
     has_new_disks: bool,
@@ -38,11 +39,17 @@ pub(super) struct Writes {
 
 impl Writes {
     /// Adds a write of the core to the next record.
-    pub fn add(&mut self, id: WriteId, write: &Write) {
+    pub fn add(&mut self, id: WriteId, write: Write) {
         self.wanted = self.begun + 1;
         self.is_whole |= write.snapshot.is_some();
-        if let Some((from, _)) = write.entries {
-            self.changed_from = Some(self.changed_from.map_or(from, |earlier| earlier.min(from)));
+        match (&mut self.changed, write.entries) {
+            _ if self.is_whole => self.changed = None,
+            (Some((first, earlier)), Some((from, mut entries))) if *first < from => {
+                earlier.truncate((from.0 - first.0) as usize);
+                earlier.append(&mut entries);
+            }
+            (_, Some(replacement)) => self.changed = Some(replacement),
+            (_, None) => {}
         }
         self.unsynced.push_back((self.wanted, id));
     }
@@ -54,7 +61,7 @@ impl Writes {
 
     /// Makes the next record whole, and drops everything that waited for earlier ones.
     pub fn start_over(&mut self) {
-        (self.wanted, self.is_whole) = (self.begun + 1, true);
+        (self.wanted, self.is_whole, self.changed) = (self.begun + 1, true, None);
         self.unsynced.clear();
         self.held.clear();
     }
@@ -113,8 +120,11 @@ impl Replica {
         let log = &self.server.log;
         let is_whole = std::mem::take(&mut self.writes.is_whole);
         let has_disks = std::mem::take(&mut self.writes.has_new_disks) || is_whole;
-        let changed_from = self.writes.changed_from.take().unwrap_or(log.last_index().next());
-        let first = if is_whole { log.first_index() } else { changed_from };
+        let (first, entries) = if is_whole {
+            (log.first_index(), log.copy(log.first_index(), usize::MAX))
+        } else {
+            self.writes.changed.take().unwrap_or((log.last_index().next(), Vec::new()))
+        };
         Changes {
             serial: (self.session.start, self.writes.begun),
             term: self.server.current_term,
@@ -122,7 +132,7 @@ impl Replica {
             known_commit: self.known_commit,
             base: is_whole.then(|| self.base()),
             disks: if has_disks { self.peers.known_disks() } else { Vec::new() },
-            items: log.copy(first, usize::MAX).iter().map(|entry| self.peers.name_entry(entry)).collect(),
+            items: entries.into_iter().map(|entry| self.peers.name_entry(entry)).collect(),
             first,
         }
     }
@@ -188,7 +198,7 @@ impl Stored {
         self.durable.voted_for = changes.vote.as_ref().map(|id| peers.number(id)).transpose()?;
         self.durable.log.truncate(changes.first);
         for item in &changes.items {
-            self.durable.log.append(peers.number_entry(item)?);
+            self.durable.log.append(peers.number_entry(item.clone())?);
         }
         changes.disks.iter().try_for_each(|known| peers.learn_disk(known).map(drop))
     }
