@@ -44,6 +44,13 @@ pub fn cargo(arguments: &[&str]) -> Command {
     cargo
 }
 
+/// Makes `wrapper` run another command, with its arguments and environment.
+pub(crate) fn wrap(mut wrapper: Command, inner: &Command) -> Command {
+    wrapper.arg(inner.get_program()).args(inner.get_args());
+    wrapper.envs(inner.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    wrapper
+}
+
 /// Returns the path of a program of this workspace. Cargo builds them all next to this one.
 pub fn built_program(name: &str) -> PathBuf {
     let this = env::current_exe().expect("a program knows where it is");

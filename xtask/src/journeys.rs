@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, command, root, run};
+use crate::command::{built_program, command, root, run, wrap};
 use crate::{page, tools};
 
 /// The folder of the release page that the journeys test.
@@ -108,13 +108,6 @@ pub fn skip<'a>(journeys: &'a mut Command, names: &[&str]) -> &'a mut Command {
 /// Makes the journeys share one browser, because starting it takes longer than most of them.
 pub fn in_one_browser(journeys: &Command) -> Command {
     wrap(command(built_program("in-one-browser")), journeys)
-}
-
-/// Makes `wrapper` run the journeys, with their arguments and environment.
-fn wrap(mut wrapper: Command, journeys: &Command) -> Command {
-    wrapper.arg(journeys.get_program()).args(journeys.get_args());
-    wrapper.envs(journeys.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    wrapper
 }
 
 /// Builds the release page, and runs all journeys that work in Firefox.

@@ -4,14 +4,13 @@ use std::env;
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::process::Command;
-use std::thread;
 use std::time::SystemTime;
 
 use xtask::copied_files;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, cargo, command, executable_name, find, root, run};
+use crate::command::{built_program, cargo, command, executable_name, find, root, run, wrap};
 use crate::job::Job;
 use crate::tools::{self, Profile};
 use crate::{finish, pins};
@@ -117,10 +116,10 @@ pub(crate) fn compile_with_builder(run_cargo: impl FnOnce(Command) -> Outcome) -
     builder.watch().outcome().and(page)
 }
 
-/// Starts a cargo command on half of the cores.
-fn compile_in_background(mut compile: Command, log: &str) -> Outcome<Job> {
-    let jobs = thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
-    compile.args(["--jobs", &jobs.to_string()]);
+/// Starts a cargo command with a low priority. The page's crates depend on each other, so they take longest, and this
+/// command should get only the time that they leave.
+fn compile_in_background(compile: Command, log: &str) -> Outcome<Job> {
+    let compile = if cfg!(unix) { wrap(command("nice"), &compile) } else { compile };
     Job::start(vec![compile], log)
 }
 
@@ -303,7 +302,7 @@ pub(crate) fn build_release(
     let mut make = if browser.is_ok() { command(built_program("page")) } else { build_tool("page")? };
     configure(make.args(["make", "--release", "--to"]).arg(folder));
     add_wasm_opt_argument(&mut make)?;
-    let renderer = Job::start(vec![compile_tool("lessons")], "target/renderer.log")?;
+    let renderer = compile_in_background(compile_tool("lessons"), "target/renderer.log")?;
     let made = run(&mut make);
     renderer.watch().outcome().and(made)?;
     render_lessons_into(folder, Renewal::Always)?;
