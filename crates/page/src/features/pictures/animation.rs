@@ -45,8 +45,11 @@ impl Animation {
         let width = right - left + 1;
         let height = bottom - top + 1;
         let mut buffer = vec![unchanged; usize::from(width) * usize::from(height)];
-        for Change { x, y, colour } in &changes {
-            buffer[usize::from(y - top) * usize::from(width) + usize::from(x - left)] = places[colour];
+        for same in split_by_colour(&changes) {
+            let place = places[&same[0].colour];
+            for Change { x, y, .. } in same {
+                buffer[usize::from(y - top) * usize::from(width) + usize::from(x - left)] = place;
+            }
         }
         self.shown = pixels;
         self.encoder.write_frame(&Frame {
@@ -97,10 +100,15 @@ struct Change {
     colour: Colour,
 }
 
+/// Returns the stretches of pixels with one colour. A slide has a million pixels, and most have the colour of the one before.
+fn split_by_colour(changes: &[Change]) -> impl Iterator<Item = &[Change]> {
+    changes.chunk_by(|one, next| one.colour == next.colour)
+}
+
 /// Returns a palette for the changed pixels, and for each of their colours the place of the nearest colour in it.
 fn choose_palette(changes: &[Change]) -> (Vec<Colour>, BTreeMap<Colour, u8>) {
     let mut counts: BTreeMap<Colour, usize> = BTreeMap::new();
-    for same in changes.chunk_by(|one, next| one.colour == next.colour) {
+    for same in split_by_colour(changes) {
         *counts.entry(same[0].colour).or_default() += same.len();
     }
     let by_frequency: BTreeSet<(usize, Colour)> =
