@@ -5,22 +5,20 @@ import { readFileSync } from "node:fs";
 const [file, additions] = [process.argv[2], Number(process.argv[3] ?? 20000)];
 const module = await WebAssembly.compile(readFileSync(file));
 
-async function milliseconds(layer, command, count) {
+async function milliseconds(command, count) {
   const { exports } = await WebAssembly.instantiate(module, {});
   const before = process.cpuUsage();
-  exports.grow(layer, command, count);
+  exports.grow(command, count);
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000;
 }
 
-console.log(`| command | where | ${additions / 10} additions, ms | ${additions}, ms | ratio |\n|---|---|--:|--:|--:|`);
+console.log(`| command | ${additions / 10} additions, ms | ${additions}, ms | ratio |\n|---|--:|--:|--:|`);
 for (const [command, name] of ["SSET", "HSET", "MULTI"].entries()) {
-  for (const [layer, where] of ["simulator", "judged", "recorded"].entries()) {
-    let [few, many] = [Infinity, Infinity];
-    for (let round = 0; round < 3; round++) {
-      few = Math.min(few, await milliseconds(layer, command, additions / 10));
-      many = Math.min(many, await milliseconds(layer, command, additions));
-    }
-    console.log(`| \`${name}\` | ${where} | ${few.toFixed(0)} | ${many.toFixed(0)} | ${(many / few).toFixed(1)} |`);
+  let [few, many] = [Infinity, Infinity];
+  for (let round = 0; round < 3; round++) {
+    few = Math.min(few, await milliseconds(command, additions / 10));
+    many = Math.min(many, await milliseconds(command, additions));
   }
+  console.log(`| \`${name}\` | ${few.toFixed(0)} | ${many.toFixed(0)} | ${(many / few).toFixed(1)} |`);
 }

@@ -1,5 +1,5 @@
 // Records a run in WebAssembly under node, and seeks to random times in it: `node seek.mjs FILE.wasm SECONDS`.
-// Prints the memory that the run takes alone and recorded, how long a seek takes, and how long the History takes to open.
+// Prints the memory that the run takes alone and recorded, and how long a seek takes.
 import { readFileSync } from "node:fs";
 
 const [file, seconds] = [process.argv[2], Number(process.argv[3] ?? 3600)];
@@ -32,19 +32,6 @@ function measure(run, title, places) {
   console.log(`  ${title}: p50 ${at(0.5)} ms, p99 ${at(0.99)} ms, most ${at(1)} ms, of ${took.length}`);
 }
 
-/// Returns the least of seven times that each of two jobs takes, in milliseconds. The jobs take turns.
-function compare(...jobs) {
-  const best = jobs.map(() => Infinity);
-  for (let round = 0; round < 7; round++) {
-    jobs.forEach((job, nth) => {
-      const start = cpuTime();
-      job();
-      best[nth] = Math.min(best[nth], cpuTime() - start);
-    });
-  }
-  return best.map((time) => time.toFixed(1));
-}
-
 for (const [compacted, heavy] of [[1, 0], [0, 0], [1, 1], [0, 1]]) {
   const fresh = async () => (await WebAssembly.instantiate(module, {})).exports;
   const alone = await fresh();
@@ -61,10 +48,4 @@ for (const [compacted, heavy] of [[1, 0], [0, 0], [1, 1], [0, 1]]) {
   run.go_to(seconds * 1000);
   measure(run, "within the last ten seconds", places(Math.max(0, seconds - 10) * 1000, seconds * 1000, 1000));
   console.log(`  memory after that: ${megabytes(run)} MB`);
-  const short = await fresh();
-  short.record(60, compacted, heavy);
-  const [early, late] = compare(short.open_history, run.open_history);
-  console.log(`  opening the History: ${early} ms after a minute, ${late} ms at the end`);
-  const [few, many] = compare(() => short.lay_out(2000), () => short.lay_out(20000));
-  console.log(`  laying out every message: ${few} ms for 2,000 events, ${many} ms for 20,000`);
 }

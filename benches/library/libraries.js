@@ -5,15 +5,13 @@ import { createRequire } from 'node:module';
 const require = createRequire(import.meta.url);
 
 export const IDS = ['a', 'b', 'c'];
-/** The nodes that are cut off. */
-export const down = new Set();
 /** How many commands each node has applied. */
 export const applied = { a: 0, b: 0, c: 0 };
 const inboxes = {};
 
 function carry(from, to, message) {
   const text = JSON.stringify(message);
-  setImmediate(() => down.has(from) || down.has(to) || inboxes[to]?.(JSON.parse(text), from));
+  setImmediate(() => inboxes[to]?.(JSON.parse(text), from));
 }
 
 const succeeds = (promise) =>

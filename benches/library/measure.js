@@ -1,17 +1,17 @@
 // Measures three nodes of one library in this process, and prints the result as JSON.
 //
-//   node measure.js LIBRARY WINDOW|failover
+//   node measure.js LIBRARY WINDOW
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { applied, down, IDS, libraries } from './libraries.js';
+import { applied, IDS, libraries } from './libraries.js';
 
-const [name, workload] = process.argv.slice(2);
+const [name, clients] = process.argv.slice(2);
 const nodes = {};
 let commands = 0;
 const nextCommand = () => String(commands++).padStart(16, '0');
 
 async function findLeader() {
-  for (; ; await sleep(1)) for (const id of IDS) if (!down.has(id) && nodes[id].leads()) return id;
+  for (; ; await sleep(1)) for (const id of IDS) if (nodes[id].leads()) return id;
 }
 
 /** Returns the commands a second of this many clients, after a second to warm up. */
@@ -31,20 +31,7 @@ async function measureSpeed(window) {
   return { value, isAppliedOnce: IDS.every((id) => applied[id] === confirmed) };
 }
 
-/** Returns the milliseconds from cutting the leader off to the next commit, at most 3,000. */
-async function measureFailover() {
-  const commit = async () => {
-    while (!(await Promise.race([nodes[await findLeader()].submit(nextCommand()), sleep(500)])));
-  };
-  await commit();
-  await sleep(200 + Math.random() * 50);
-  down.add(await findLeader());
-  const began = performance.now();
-  await Promise.race([commit(), sleep(3000)]);
-  return { value: performance.now() - began };
-}
-
 for (const id of IDS) nodes[id] = await libraries[name](id);
 await sleep(1000);
-console.log(JSON.stringify(await (workload === 'failover' ? measureFailover() : measureSpeed(Number(workload)))));
+console.log(JSON.stringify(await measureSpeed(Number(clients))));
 process.exit(0);

@@ -1,18 +1,11 @@
-//! Benchmarks of the Raft core and the simulator, natively and in WebAssembly.
+//! Benchmarks of the Raft core, the library and the simulator. `README.md` has the commands and the results.
 //!
-//! Everything runs on one thread, in memory. [`work`] defines the workloads for any core, and [`ours`] drives our
-//! core. [`simulator`] measures whole simulations, [`seek`] a recorded hour, [`growth`] a growing set, and
-//! [`rows`] lists all measurements. `main.rs` adds raft-rs and does the timing; `wasm.mjs` does it under Node.js.
-
-pub mod work;
+//! [`work`] defines the workloads for any core, and [`ours`] drives our core. The programs in `bin/` compare the core
+//! with raft-rs, and the library with openraft. The module `wasm` has the simulator's workloads, which the scripts
+//! beside the manifest time under Node.js.
 
 pub mod ours;
-pub mod simulator;
-
-pub mod rows;
-
-pub mod growth;
-pub mod seek;
+pub mod work;
 
 #[cfg(target_arch = "wasm32")]
 mod wasm;

@@ -2,13 +2,13 @@
 
 use std::collections::VecDeque;
 
-use raftarium::raft::configuration::Configuration;
-use raftarium::raft::log::Payload;
-use raftarium::raft::message::Message;
-use raftarium::raft::options::Options;
-use raftarium::raft::rules::Rules;
-use raftarium::raft::server::{Durable, Effect, Input, RequestId, Server};
-use raftarium::raft::{Micros, RandomSource, ServerId, Time};
+use raftarium_raft::raft::configuration::Configuration;
+use raftarium_raft::raft::log::Payload;
+use raftarium_raft::raft::message::Message;
+use raftarium_raft::raft::options::Options;
+use raftarium_raft::raft::rules::Rules;
+use raftarium_raft::raft::server::{Durable, Effect, Input, RequestId, Server};
+use raftarium_raft::raft::{Micros, RandomSource, ServerId, Time};
 
 use crate::work::{COMMAND_BYTES, Core, Tally};
 
@@ -57,14 +57,18 @@ impl Ours {
         }
     }
 
-    /// Gives a server an input and carries out what it asks. A write is on the disk at once.
+    /// Gives a server an input and carries out what it asks.
     fn input(&mut self, id: ServerId, input: Input) {
+        self.nodes[usize::from(id.0) - 1].server.step(Time(0), &mut Shortest, input, &mut self.effects);
+        self.carry_out(id);
+    }
+
+    /// Carries out the effects of a server's latest step. A write is on the disk at once.
+    fn carry_out(&mut self, id: ServerId) {
         let place = usize::from(id.0) - 1;
-        let Node { server, disk } = &mut self.nodes[place];
-        let mut effects = std::mem::take(&mut self.effects);
-        server.step(Time(0), &mut Shortest, input, &mut effects);
+        let disk = &mut self.nodes[place].disk;
         let mut written = None;
-        for effect in effects.drain(..) {
+        for effect in self.effects.drain(..) {
             match effect {
                 Effect::Persist(number, write) => {
                     disk.write_owned(write);
@@ -81,7 +85,6 @@ impl Ours {
                 Effect::Restore(_) | Effect::Note(_) => {}
             }
         }
-        self.effects = effects;
         if let Some(number) = written {
             self.input(id, Input::Synced(number));
         }
@@ -96,6 +99,14 @@ impl Ours {
 impl Core for Ours {
     fn propose(&mut self, command: [u8; COMMAND_BYTES]) {
         self.input(self.leading(), Input::Propose { request: RequestId(0), command: command.into() });
+    }
+
+    fn propose_all(&mut self, commands: impl Iterator<Item = [u8; COMMAND_BYTES]>) {
+        let leader = self.leading();
+        let proposals = commands.map(|command| (RequestId(0), command.into()));
+        let server = &mut self.nodes[usize::from(leader.0) - 1].server;
+        server.propose_all(Time(0), &mut Shortest, proposals, &mut self.effects);
+        self.carry_out(leader);
     }
 
     fn read(&mut self, number: u64) {

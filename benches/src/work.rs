@@ -13,6 +13,8 @@ pub trait Work {
 pub trait Core {
     /// Gives the leader a command.
     fn propose(&mut self, command: [u8; COMMAND_BYTES]);
+    /// Gives the leader several commands in one call.
+    fn propose_all(&mut self, commands: impl Iterator<Item = [u8; COMMAND_BYTES]>);
     /// Asks the leader for a linearizable read, by ReadIndex.
     fn read(&mut self, number: u64);
     /// Lets the election timer of a server fire; servers are numbered from 1.
@@ -55,6 +57,8 @@ pub struct Replicate<C> {
     pub cluster: C,
     pub count: u64,
     pub window: u64,
+    /// Whether the commands of a window are proposed in one call.
+    pub in_one_call: bool,
 }
 
 /// `count` reads, `window` of them under way at once.
@@ -75,10 +79,10 @@ impl<C: Core> Work for Replicate<C> {
     fn run(&mut self) {
         elect(&mut self.cluster, 1);
         in_windows(self.count, self.window, |window| {
-            for number in window {
-                let mut command = [0x5a; COMMAND_BYTES];
-                command[..8].copy_from_slice(&number.to_le_bytes());
-                self.cluster.propose(command);
+            if self.in_one_call {
+                self.cluster.propose_all(window.map(command));
+            } else {
+                window.for_each(|number| self.cluster.propose(command(number)));
             }
             self.cluster.settle();
         });
@@ -109,6 +113,12 @@ impl<C: Core> Work for Elect<C> {
         let (_, term) = self.cluster.leader().expect("a leader");
         assert_eq!(term, self.count);
     }
+}
+
+fn command(number: u64) -> [u8; COMMAND_BYTES] {
+    let mut command = [0x5a; COMMAND_BYTES];
+    command[..8].copy_from_slice(&number.to_le_bytes());
+    command
 }
 
 fn in_windows(count: u64, window: u64, mut work: impl FnMut(std::ops::Range<u64>)) {

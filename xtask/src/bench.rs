@@ -13,19 +13,16 @@ const MANIFEST: [&str; 3] = ["--locked", "--manifest-path", "benches/Cargo.toml"
 /// A separate target folder, because the benchmarks have their own profiles and lock file.
 const TARGET_FOLDER: &str = "target/benches";
 
-/// Measures the rows whose title contains all of these words.
+/// Measures the core beside raft-rs, in the rows whose title contains all of these words.
 pub fn measure_core(words: &[&str]) -> Outcome {
-    let protoc = protoc()?;
-    run(build(&["--bins"]).env("PROTOC", protoc))?;
-    let mut bench = command(artifact_path("release/raftarium-benches"));
-    bench.args(words);
-    if find("node").is_some() {
-        run(&mut build(&["--lib", "--target", "wasm32-unknown-unknown"]))?;
-        bench.arg(artifact_path("wasm32-unknown-unknown/release/raftarium_benches.wasm"));
-    } else {
-        println!("xtask: no Node.js on the path: WebAssembly is not measured");
-    }
-    run(&mut bench)
+    run(build(&["--bin", "against-raft-rs", "--features", "raft-rs"]).env("PROTOC", protoc()?))?;
+    run(command(artifact_path("release/against-raft-rs")).args(words))
+}
+
+/// Measures the Rust library beside openraft. A word is the number of threads for the nodes.
+pub fn measure_replica(words: &[&str]) -> Outcome {
+    run(&mut build(&["--bin", "against-openraft", "--features", "openraft"]))?;
+    run(command(artifact_path("release/against-openraft")).args(words))
 }
 
 /// Measures real servers beside etcd, or with `size` at two amounts of data.
@@ -63,7 +60,7 @@ pub fn measure_page_load() -> Outcome {
     run(&mut bench)
 }
 
-/// Runs a script of `benches/` on the WebAssembly build. `size` is its number of seconds or additions.
+/// Runs a script of `benches/` on the WebAssembly build. `size` is its number of events, seconds or additions.
 pub fn measure_in_node(script: &str, size: &str) -> Outcome {
     run(&mut build(&["--lib", "--target", "wasm32-unknown-unknown"]))?;
     let mut node = command("node");
@@ -87,7 +84,8 @@ fn protoc() -> Outcome<PathBuf> {
     if let Some(named) = env::var_os("PROTOC") {
         return Ok(named.into());
     }
-    let metadata = output_of(cargo(&["metadata", "--format-version", "1"]).args(MANIFEST));
+    let metadata =
+        output_of(cargo(&["metadata", "--format-version", "1", "--features", "raft-rs"]).args(MANIFEST));
     let metadata = metadata.ok_or("cargo metadata failed for benches/Cargo.toml")?;
     let is_carrier = |word: &&str| word.contains("protobuf-build-") && word.ends_with("Cargo.toml");
     let carrier = metadata.split('"').find(is_carrier).ok_or("no protobuf-build under raft-rs")?;

@@ -75,11 +75,13 @@ cargo xtask trunk [--release]                       install Trunk, and see that 
 cargo xtask setup                                   install what plain `trunk serve` needs, Trunk included
 cargo xtask cases FOLDER                            run the scripts below FOLDER, judged by tests/cases.txt
 cargo xtask histories FOLDER                        judge the recorded histories in FOLDER by its verdicts.json
-cargo xtask bench [WORD...]                         measure the core (against raft-rs) and the simulator
+cargo xtask bench [WORD...]                         measure the core beside raft-rs
+cargo xtask bench openraft [THREADS]                measure the Rust library beside openraft
+cargo xtask bench simulator                         measure the simulator in WebAssembly
 cargo xtask bench seek [SECONDS]                    record an hour, and measure its memory and seek times
 cargo xtask bench growth                            time a set or hash that keeps growing
 cargo xtask bench servers [size]                    measure real servers beside etcd, or with ten times the data
-cargo xtask bench library [failover|size]           measure the npm package beside two other libraries, or with large states
+cargo xtask bench library [size]                    measure the npm package beside two other libraries, or with large states
 cargo xtask bench histories FOLDER                  time the judging of the recorded histories in FOLDER
 cargo xtask bench-load                              measure what a first visit of the page weighs and how long it takes
 cargo xtask bench-ui [WORD...] [ADDRESS...]         measure the page's frames and memory in headless Chromium";
@@ -152,6 +154,8 @@ fn run_task(words: &[&str]) -> Outcome {
         ["bench", "servers", words @ ..] => bench::measure_servers(words),
         ["bench", "library", words @ ..] => bench::measure_library(words),
         ["bench", "histories", folder] => histories::measure_folder(folder.as_ref()),
+        ["bench", "openraft", words @ ..] => bench::measure_replica(words),
+        ["bench", "simulator"] => bench::measure_in_node("simulator.mjs", "200000"),
         ["bench", "seek"] => bench::measure_in_node("seek.mjs", "3600"),
         ["bench", "seek", seconds] => bench::measure_in_node("seek.mjs", seconds),
         ["bench", "growth"] => bench::measure_in_node("growth.mjs", "20000"),

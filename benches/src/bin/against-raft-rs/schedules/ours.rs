@@ -2,14 +2,14 @@
 
 use std::collections::VecDeque;
 
-use raftarium::raft::configuration::Configuration;
-use raftarium::raft::log::{Entry, Payload};
-use raftarium::raft::message::Message;
-use raftarium::raft::options::Options;
-use raftarium::raft::rules::Rules;
-use raftarium::raft::server::{Durable, Effect, Input, RequestId, Server};
-use raftarium::raft::{ServerId, Time};
 use raftarium_benches::ours::Shortest;
+use raftarium_raft::raft::configuration::Configuration;
+use raftarium_raft::raft::log::{Entry, Payload};
+use raftarium_raft::raft::message::Message;
+use raftarium_raft::raft::options::Options;
+use raftarium_raft::raft::rules::Rules;
+use raftarium_raft::raft::server::{Durable, Effect, Input, RequestId, Server};
+use raftarium_raft::raft::{ServerId, Time};
 
 use super::{Action, Cluster, Network, State};
 

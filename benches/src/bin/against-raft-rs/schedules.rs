@@ -19,7 +19,8 @@ mod raft_rs;
 
 use std::collections::BTreeSet;
 
-use raftarium_sim::world::Dice;
+use rand_core::Rng;
+use rand_pcg::Pcg32;
 
 const SCHEDULES: u64 = 10_000;
 const STEPS: u64 = 60;
@@ -79,6 +80,20 @@ impl State {
     }
 }
 
+/// A seeded stream of random numbers.
+struct Dice(Pcg32);
+
+impl Dice {
+    /// Draws a number below `sides`.
+    fn throw(&mut self, sides: u64) -> u64 {
+        self.0.next_u64() % sides
+    }
+
+    fn one_in(&mut self, sides: u64) -> bool {
+        self.throw(sides) == 0
+    }
+}
+
 /// What the schedules exercised.
 #[derive(Default)]
 struct Counts {
@@ -99,7 +114,7 @@ pub fn compare() -> Result<String, String> {
 }
 
 fn play(seed: u64, counts: &mut Counts) -> Result<(), String> {
-    let (mut dice, servers) = (Dice::new(seed), 2 + seed % 4);
+    let (mut dice, servers) = (Dice(Pcg32::new(seed, 0)), 2 + seed % 4);
     let (mut ours, mut theirs) = (ours::Ours::new(servers), raft_rs::RaftRs::new(servers));
     let (mut network, mut steps, mut terms_with_leader) = (Network::default(), Vec::new(), BTreeSet::new());
     for number in 0..STEPS {

@@ -3,10 +3,10 @@
 //! Five servers serve either one client (20 operations a second) or two (25 together). The log is compacted every
 //! 1,000 entries, or never.
 
-use raftarium::check::CheckedCluster;
-use raftarium::raft::Time;
-use raftarium::script::{self, Line};
+use raftarium_raft::raft::Time;
+use raftarium_sim::check::CheckedCluster;
 use raftarium_sim::recording::{Bound, Player};
+use raftarium_sim::script::{self, Line};
 use raftarium_sim::sim::statement::{Setup, Statement};
 
 /// The light and the heavy load.

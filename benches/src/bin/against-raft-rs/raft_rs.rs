@@ -1,6 +1,6 @@
 //! Drives raft-rs as its own example does (`examples/single_mem_node`).
 
-use raft::eraftpb::{Entry, Message};
+use raft::eraftpb::{Entry, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 use raftarium_benches::work::{COMMAND_BYTES, Core, Tally};
@@ -89,6 +89,15 @@ fn apply(tally: &mut Tally, entries: &[Entry]) {
 impl Core for RaftRs {
     fn propose(&mut self, command: [u8; COMMAND_BYTES]) {
         self.leading().propose(Vec::new(), command.to_vec()).expect("taken");
+    }
+
+    /// Uses the message with which a follower forwards proposals. It is the only way to pass several at once.
+    fn propose_all(&mut self, commands: impl Iterator<Item = [u8; COMMAND_BYTES]>) {
+        let leader = self.leading();
+        let entries = commands.map(|command| Entry { data: command.to_vec(), ..Entry::default() }).collect();
+        let mut message = Message { from: leader.raft.id, entries, ..Message::default() };
+        message.set_msg_type(MessageType::MsgPropose);
+        leader.step(message).expect("taken");
     }
 
     fn read(&mut self, number: u64) {

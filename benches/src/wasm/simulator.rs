@@ -1,7 +1,7 @@
 //! Simulator workloads: five servers with clients, lost messages, crashes and partitions.
 
-use raftarium::check::CheckedCluster;
-use raftarium::raft::ServerId;
+use raftarium_raft::raft::ServerId;
+use raftarium_sim::check::CheckedCluster;
 use raftarium_sim::sim::cluster::Cluster;
 use raftarium_sim::sim::settings::{Setting, Share};
 use raftarium_sim::sim::statement::{ClientId, Operation, ReadMode, Setup, Statement};
@@ -16,7 +16,7 @@ pub struct Simulate<W> {
     pub load: Load,
 }
 
-/// ReadMode busy a simulation is.
+/// How busy a simulation is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Load {
     /// One client calls ten times a second.
@@ -27,18 +27,10 @@ pub enum Load {
     Faulty,
 }
 
+/// `simulator.mjs` has the same order.
 pub const LOADS: [Load; 3] = [Load::Quiet, Load::Busy, Load::Faulty];
 
 impl Load {
-    /// Returns its name in the table.
-    pub fn title(self) -> &'static str {
-        match self {
-            Load::Quiet => "quiet",
-            Load::Busy => "busy",
-            Load::Faulty => "busy with faults",
-        }
-    }
-
     fn clients(self) -> u32 {
         if self == Load::Quiet { 1 } else { 3 }
     }
