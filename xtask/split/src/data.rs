@@ -29,8 +29,16 @@ pub struct Chunk {
     pub bytes: Vec<u8>,
 }
 
+impl Chunk {
+    fn end(&self) -> u32 {
+        self.at + self.bytes.len() as u32
+    }
+}
+
 /// Gaps up to this size cost less than the header of a new segment.
 const MAX_GAP: u32 = 8;
+/// With gzip, so do this many zeros.
+const MAX_ZEROS: u32 = 256;
 
 /// Divides the data, given each part's functions. Bytes outside any object go to the first part, and unreachable
 /// objects to the last.
@@ -57,17 +65,37 @@ pub fn divide(whole: &SourceModule, parts: &[&[u32]], linked: &LinkerInfo) -> Ou
     };
     let mut data: Vec<Vec<Chunk>> = parts.iter().map(|_| Vec::new()).collect();
     for chunk in chunks(whole)? {
-        let end = chunk.at + chunk.bytes.len() as u32;
+        let end = chunk.end();
         let mut at = chunk.at;
         while at < end {
             let part = home(at);
             let to = (at + 1..end).find(|address| home(*address) != part).unwrap_or(end);
             let bytes = &chunk.bytes[(at - chunk.at) as usize..(to - chunk.at) as usize];
-            data[part].extend(trim_zeros(at, bytes));
+            if let Some(next) = trim_zeros(at, bytes) {
+                // Zeros must overwrite neither the first part's bytes nor an object that may be in use.
+                let first_end = data[0].last().map_or(0, Chunk::end);
+                append(&mut data[part], next, |address| {
+                    address >= first_end && (linked.object_at(address).is_none() || home(address) >= part)
+                });
+            }
             at = to;
         }
     }
     Ok(data)
+}
+
+/// Adds a chunk to a part. It joins the previous chunk if the gap between them is short and may be filled with zeros.
+fn append(chunks: &mut Vec<Chunk>, next: Chunk, may_fill: impl Fn(u32) -> bool) {
+    if let Some(last) = chunks.last_mut()
+        && last.end() <= next.at
+        && next.at - last.end() <= MAX_ZEROS
+        && (last.end()..next.at).all(may_fill)
+    {
+        last.bytes.resize((next.at - last.at) as usize, 0);
+        last.bytes.extend(next.bytes);
+    } else {
+        chunks.push(next);
+    }
 }
 
 /// Returns the destructors of the trait objects that these functions can create.

@@ -115,7 +115,7 @@ fn data_goes_to_the_first_part_that_reaches_it() {
         data.into_iter().map(|chunks| String::from_utf8(text(chunks)).unwrap()).collect::<Vec<_>>()
     };
     assert_eq!(parts(1, &[&[0], &[]]), ["89", "01234567"], "what no object has is the first part's");
-    assert_eq!(parts(103, &[&[0], &[]]), ["234589", "0167"], "an object from its middle");
+    assert_eq!(parts(103, &[&[0], &[]]), ["2345\0\089", "0167"], "an object from its middle");
     assert_eq!(parts(103, &[&[], &[0], &[]]), ["89", "2345", "0167"], "each has its own");
 }
 
@@ -173,6 +173,21 @@ fn zeros_at_the_ends_of_a_segment_are_left_out() {
     let data = divide(&SourceModule::read(&bytes).unwrap(), &[&[0], &[]], &linked).unwrap();
     let first: Vec<(u32, &[u8])> = data[0].iter().map(|chunk| (chunk.at, &chunk.bytes[..])).collect();
     assert_eq!(first, [(102, &b"a\0b"[..])]);
+}
+
+#[test]
+fn zeros_join_two_segments_unless_an_earlier_part_may_have_written_between_them() {
+    let bytes = module_with_data(&[&[I::I32Const(101), I::End], &[I::I32Const(0), I::End]], b"a\0b\0c");
+    let linked = LinkerInfo {
+        objects: [(100, 100..101), (101, 101..102), (102, 102..103), (104, 104..105)].into(),
+        ..LinkerInfo::default()
+    };
+    let list_last_chunks = |first: u32| {
+        let data = divide(&SourceModule::read(&bytes).unwrap(), &[&[first], &[]], &linked).unwrap();
+        data[1].iter().map(|chunk| chunk.bytes.clone()).collect::<Vec<_>>()
+    };
+    assert_eq!(list_last_chunks(0), [&b"a"[..], b"b\0c"]);
+    assert_eq!(list_last_chunks(1), [b"a\0b\0c"]);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Reads the original module, and assigns its functions to parts.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use wasmparser::{
@@ -275,15 +276,18 @@ impl<'a> SourceModule<'a> {
                 (self.imported..homes.len() as u32).filter(|function| home(function) == number).collect();
             let defined = self.sort_by_similarity(&defined);
             let mut called = if number == 0 { self.roots.clone() } else { BTreeSet::new() };
+            let mut calls: BTreeMap<u32, usize> = BTreeMap::new();
             for &function in &defined {
-                called.extend(self.callees(function)?);
+                self.callees(function)?.into_iter().for_each(|callee| *calls.entry(callee).or_default() += 1);
             }
+            called.extend(calls.keys());
             let mut stubs: Vec<u32> = called.iter().copied().filter(|called| home(called) > number).collect();
             // Stubs of one type are almost identical, so they compress well together.
             stubs.sort_by_key(|stub| (home(stub), ty(stub), *stub));
-            let earlier = called.into_iter().filter(|called| home(called) < number);
-            let imported: Vec<u32> =
-                if number == 0 { (0..self.imported).collect() } else { earlier.collect() };
+            let mut earlier: Vec<u32> = called.into_iter().filter(|called| home(called) < number).collect();
+            // A low index takes one byte. Among equals, the order of their slots compresses best.
+            earlier.sort_by_key(|it| (Reverse(calls[it]), plan.parts[home(it)].local_indexes[it]));
+            let imported: Vec<u32> = if number == 0 { (0..self.imported).collect() } else { earlier };
             called_elsewhere.extend(&stubs);
             called_elsewhere.extend(imported.iter().filter(|_| number > 0));
             let loads = (parts - number - 1) as u32;
