@@ -62,6 +62,20 @@ fn on_a_slow_network_what_is_pressed_and_typed_in_the_picture_is_carried_out() {
 }
 
 #[test]
+fn on_a_slow_network_the_live_ring_stays_in_the_picture_when_a_server_is_pointed_at() {
+    const KEEP_PICTURE: &str = "addEventListener('more', event => event.stopImmediatePropagation(), true)";
+    const POINT: &str = "document.querySelector('[data-server]').dispatchEvent(new PointerEvent('pointerover', { bubbles: true }))";
+    journey_with_gzip("pointing in the picture", async |page: Page| {
+        page.visit_slowly(&page.address().await, KEEP_PICTURE).await;
+        page.wait_until("document.querySelector('[data-server]')").await;
+        page.eval::<()>(POINT, vec![]).await;
+        page.wait_until("document.adoptedStyleSheets[0].cssRules[0]?.cssText.includes('--lit')").await;
+        let read = "return getComputedStyle(document.getElementById('app')).position";
+        assert_eq!(page.eval::<String>(read, vec![]).await, "fixed");
+    });
+}
+
+#[test]
 fn on_a_slow_network_another_first_screen_gets_no_picture() {
     journey_with_gzip("no picture", async |page: Page| {
         let here = page.address().await;

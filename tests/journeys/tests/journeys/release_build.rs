@@ -3,7 +3,7 @@
 use journeys::{File, Page, SCREENS, Screen, THEMES, files, journey, journey_with_gzip, journey_with_site};
 
 /// Maximum gzip bytes of a first visit: until the cluster moves, and until the first screen is complete.
-const GZIP_BYTE_BUDGETS: [usize; 2] = [272_000, 600_000];
+const GZIP_BYTE_BUDGETS: [usize; 2] = [266_000, 588_000];
 
 /// Returns the URLs that were fetched.
 const FETCHED_URLS: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
@@ -108,6 +108,19 @@ fn on_slow_devices_a_leader_is_elected_before_all_code_has_loaded() {
                 screen.name
             );
         }
+    });
+}
+
+#[test]
+fn on_a_slow_network_the_offline_copy_waits_for_the_last_part() {
+    const RECORD_REGISTRATION: &str = "ServiceWorkerContainer.prototype.register = () => {
+        window.registration ??= { isWhole: 'whole' in document.documentElement.dataset };
+        return new Promise(() => {});
+    }";
+    journey_with_gzip("the copy waits", async |page: Page| {
+        page.visit_slowly(&page.address().await, RECORD_REGISTRATION).await;
+        page.wait_until("window.registration").await;
+        assert!(page.eval::<bool>("return registration.isWhole", vec![]).await);
     });
 }
 
