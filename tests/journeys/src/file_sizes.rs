@@ -29,14 +29,6 @@ impl File {
     pub fn gzip_size(&self) -> usize {
         gzipped(&folder().join(&self.name), &self.bytes).len()
     }
-
-    /// Returns the size with maximum Brotli compression. This takes seconds.
-    pub fn brotli_size(&self) -> usize {
-        let mut packed = Vec::new();
-        let best = brotli::enc::BrotliEncoderParams::default();
-        brotli::BrotliCompress(&mut &self.bytes[..], &mut packed, &best).expect("memory can be written");
-        packed.len()
-    }
 }
 
 /// Returns the page's files except the lessons, sorted by name.

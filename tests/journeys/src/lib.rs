@@ -99,6 +99,15 @@ where
     run_journey(name, &Options { gzip: true, ..Options::default() }, |page, _| body(page));
 }
 
+/// Like [`journey_with_gzip`], but begins on a blank page, so that the browser has seen nothing of the site.
+pub fn journey_from_blank_page<F, Body>(name: &str, body: F)
+where
+    F: FnOnce(Page, Site) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
+{
+    run_journey(name, &Options { gzip: true, opens_site: false, ..Options::default() }, body);
+}
+
 #[derive(PartialEq, Eq)]
 enum AllowedErrors {
     None,
@@ -111,11 +120,12 @@ struct Options {
     errors: AllowedErrors,
     timeout: Duration,
     gzip: bool,
+    opens_site: bool,
 }
 
 impl Default for Options {
     fn default() -> Options {
-        Options { wasm: true, errors: AllowedErrors::None, timeout: TIMEOUT, gzip: false }
+        Options { wasm: true, errors: AllowedErrors::None, timeout: TIMEOUT, gzip: false, opens_site: true }
     }
 }
 
@@ -128,7 +138,8 @@ where
     let site = Site::start(options.gzip);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.expect("a runtime").block_on(async {
-        let (driver, page) = Page::open(&site.address, wasm).await;
+        let address = if options.opens_site { &site.address } else { "about:blank" };
+        let (driver, page) = Page::open(address, wasm).await;
         let end = tokio::spawn(tokio::time::timeout(limit, body(page.clone(), site))).await;
         let errors = page.console_errors().await;
         if !matches!(end, Ok(Ok(()))) {
