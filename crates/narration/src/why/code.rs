@@ -34,7 +34,7 @@ pub fn function(rule: Rule) -> &'static str {
         Rule::MatchNeverGoesBack => "raft::replication::Server::on_success",
         Rule::MajorityCommits | Rule::CommitOwnTerm => "raft::replication::Server::advance_commit",
         Rule::CommitUpToNew => "raft::following::Server::commit_from_leader",
-        Rule::ApplyInOrder => "raft::server::Server::handle",
+        Rule::ApplyInOrder => "raft::server::Server::finish_step",
         Rule::NoOpFirst => "raft::election::Server::become_leader",
         Rule::NewestConfiguration => "raft::server::Server::configuration",
         Rule::ConfigurationGoesBack => "raft::membership::Server::configuration_goes_back",

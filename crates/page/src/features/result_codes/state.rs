@@ -37,7 +37,7 @@ impl Clone for Replay {
 
 impl fmt::Debug for Replay {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Replay")
+        f.write_str(std::any::type_name::<Replay>())
     }
 }
 
