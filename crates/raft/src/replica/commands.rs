@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 use super::content::{Header, Kind};
 use super::encoding::Blob;
 use super::limits::MAX_BATCH_BYTES;
+use super::machine::Task;
 use super::packet::Body;
 use super::peers::{ME, Peer};
 use super::sessions::Session;
 use super::{MAX_COMMAND_BYTES, MAX_OPEN_REQUESTS, Refusal, Replica};
 use crate::raft::effect::RequestId;
-use crate::raft::note::Rejection;
-use crate::raft::{Effect, Index, Input, ServerId, Term, Time};
+use crate::raft::{Index, Input, ServerId, Term, Time};
 
 /// The core's request for every command of `propose_here`. The core answers them in order.
 pub(super) const DIRECT: RequestId = RequestId(u64::MAX);
@@ -39,7 +39,9 @@ pub(super) struct Commands {
     /// The number of open commands that were sent to the current leader.
     sent: usize,
     retry_at: Time,
-    /// The tickets of `propose_here`, in the order of the log.
+    /// The commands of `propose_here` since the last poll, with their tickets.
+    unappended: Vec<(u64, Arc<[u8]>)>,
+    /// The tickets of the appended commands of `propose_here`, in the order of the log.
     direct: VecDeque<u64>,
     /// The followers that wait to hear that their commands, up to this index, are committed.
     unannounced: Vec<(ServerId, Index)>,
@@ -113,8 +115,12 @@ impl Commands {
 
     /// Ends all commands, and returns their tickets.
     pub fn take_tickets(&mut self) -> Vec<u64> {
-        let Commands { open, direct, .. } = std::mem::take(self);
-        open.into_iter().filter_map(|open| open.ticket).chain(direct).collect()
+        let Commands { open, direct, unappended, .. } = std::mem::take(self);
+        open.into_iter()
+            .filter_map(|open| open.ticket)
+            .chain(direct)
+            .chain(unappended.into_iter().map(|(ticket, _)| ticket))
+            .collect()
     }
 
     /// Ends the oldest command of `propose_here`, and returns its ticket.
@@ -132,11 +138,15 @@ impl Replica {
         self.propose_as(Kind::Command, ticket, command);
     }
 
-    /// Appends a command if this node leads. Unlike [`propose`](Replica::propose) it is never repeated, so it is
-    /// refused when the node stops leading.
+    /// Appends a command at the next poll, if this node leads. Unlike [`propose`](Replica::propose) it is never
+    /// repeated, so it is refused when the node stops leading.
     pub fn propose_here(&mut self, ticket: u64, command: &[u8]) {
-        match self.check_size(command).and_then(|()| self.append(DIRECT, Header::Direct.join(command))) {
-            Ok(()) => self.commands.direct.push_back(ticket),
+        self.needs_poll = true;
+        match self.check_size(command).and_then(|()| self.check_room(self.commands.unappended.len())) {
+            Ok(()) => {
+                let command = Header::Direct.join(command);
+                self.commands.unappended.push((ticket, command));
+            }
             Err(reason) => self.refuse(ticket, reason),
         }
     }
@@ -158,19 +168,17 @@ impl Replica {
 
     /// Appends an entry to a leader's log.
     pub(super) fn append(&mut self, request: RequestId, command: Arc<[u8]>) -> Result<(), Refusal> {
-        if !self.server.is_leader() {
-            return Err(Refusal::NotLeader);
-        }
-        if self.room_in_log() == 0 {
-            return Err(Refusal::Busy);
-        }
+        self.check_room(0)?;
         self.step(Input::Propose { request, command });
         Ok(())
     }
 
     /// Appends entries in one step of the core. They must fit into the [room in the log](Replica::room_in_log).
-    fn append_all(&mut self, commands: Vec<Arc<[u8]>>) {
-        let proposals = commands.into_iter().map(|command| (UNANSWERED, command));
+    fn append_all(&mut self, request: RequestId, commands: Vec<Arc<[u8]>>) {
+        if commands.is_empty() {
+            return;
+        }
+        let proposals = commands.into_iter().map(|command| (request, command));
         self.server.propose_all(self.now, &mut self.random, proposals, &mut self.effects);
         self.route_effects();
     }
@@ -182,6 +190,29 @@ impl Replica {
         }
         let uncommitted = self.server.log.last_index().0.saturating_sub(self.server.commit_index.0);
         MAX_UNCOMMITTED.saturating_sub(uncommitted) as usize
+    }
+
+    /// Checks that this node can append an entry after `pending` others.
+    fn check_room(&self, pending: usize) -> Result<(), Refusal> {
+        if pending < self.room_in_log() {
+            return Ok(());
+        }
+        Err(if self.server.is_leader() { Refusal::Busy } else { Refusal::NotLeader })
+    }
+
+    /// Appends the commands of `propose_here` since the last poll, or refuses them.
+    pub(super) fn append_direct_commands(&mut self) {
+        let mut commands = Vec::with_capacity(self.commands.unappended.len());
+        for (ticket, command) in std::mem::take(&mut self.commands.unappended) {
+            match self.check_room(commands.len()) {
+                Ok(()) => {
+                    self.commands.direct.push_back(ticket);
+                    commands.push(command);
+                }
+                Err(reason) => self.refuse(ticket, reason),
+            }
+        }
+        self.append_all(DIRECT, commands);
     }
 
     pub(super) fn send_commands(&mut self, leader: ServerId, is_new_leader: bool) {
@@ -206,7 +237,7 @@ impl Replica {
         let unsent = open.range(*sent..end).map(|open| (open.kind, &open.data));
         let commands = add_headers(&self.peers[ME].id, self.session, done + *sent as u64 + 1, unsent);
         self.commands.sent = end;
-        self.append_all(commands);
+        self.append_all(UNANSWERED, commands);
     }
 
     fn forward_batch(&mut self, leader: ServerId) {
@@ -240,7 +271,7 @@ impl Replica {
             return;
         }
         self.peers[from].appended = Appended { by, number: first + commands.len() as u64 - 1 };
-        self.append_all(commands);
+        self.append_all(UNANSWERED, commands);
         self.commands.unannounced.retain(|(follower, _)| *follower != from);
         self.commands.unannounced.push((from, self.server.log.last_index()));
     }
@@ -263,8 +294,7 @@ impl Replica {
     /// entries that it has committed.
     pub(super) fn abandon_direct_commands(&mut self) {
         for _ in 0..self.commands.direct.len() {
-            self.machine
-                .queue(Effect::Reject { request: DIRECT, why: Rejection::LeadershipLost { leader: None } });
+            self.machine.queue(Task::RefuseDirect);
         }
     }
 

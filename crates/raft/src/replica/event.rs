@@ -43,7 +43,11 @@ pub enum Role {
 
 /// A node's own view of its cluster, which may be out of date.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Status {
+pub struct Status(pub(super) Box<View>);
+
+/// The contents of a status. They are boxed, because every event takes as much memory as the largest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct View {
     pub(super) cluster: Option<u64>,
     pub(super) role: Role,
     pub(super) leader: Option<NodeId>,
@@ -56,42 +60,42 @@ pub struct Status {
 impl Status {
     /// Returns the number that identifies the cluster, or `None` until this node has founded or joined one.
     pub fn cluster(&self) -> Option<u64> {
-        self.cluster
+        self.0.cluster
     }
 
     /// Returns this node's role.
     pub fn role(&self) -> Role {
-        self.role
+        self.0.role
     }
 
     /// Returns the leader, or `None` if this node knows of none.
     pub fn leader(&self) -> Option<&NodeId> {
-        self.leader.as_ref()
+        self.0.leader.as_ref()
     }
 
     /// Returns the members that count towards a majority. Empty until this node has founded or joined a cluster.
     pub fn voters(&self) -> &[NodeId] {
-        &self.members.voters
+        &self.0.members.voters
     }
 
     /// Returns the members that become voters when they have caught up.
     pub fn learners(&self) -> &[NodeId] {
-        &self.members.learners
+        &self.0.members.learners
     }
 
     /// Returns the latest term that this node has seen.
     pub fn term(&self) -> Term {
-        self.term
+        self.0.term
     }
 
     /// Returns the index up to which this node knows its log to be committed.
     pub fn commit_index(&self) -> Index {
-        self.commit_index
+        self.0.commit_index
     }
 
     /// Returns the number of entries that a member lacks. The leader knows that of all, and others only of themselves.
     pub fn lag(&self, id: &str) -> Option<u64> {
-        self.lags.iter().find(|(member, _)| **member == *id).map(|(_, lag)| *lag)
+        self.0.lags.iter().find(|(member, _)| **member == *id).map(|(_, lag)| *lag)
     }
 }
 

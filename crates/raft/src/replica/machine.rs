@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use super::commands::DIRECT;
 use super::content::{Header, Kind};
 use super::disks::KnownDisk;
 use super::encoding::encode;
@@ -11,7 +10,7 @@ use super::peers::ME;
 use super::sessions::Sessions;
 use super::{Event, Notice, Refusal, Replica};
 use crate::raft::effect::{RequestId, Snapshot};
-use crate::raft::{Effect, Index, Input, Payload};
+use crate::raft::{Index, Input, Payload};
 
 /// The size of the applied entries at which a snapshot is due, however few they are.
 const MAX_LOG_BYTES: usize = 16 << 20;
@@ -22,11 +21,25 @@ const MAX_DEFERRED_BYTES: usize = 128 << 20;
 /// What a snapshot holds before the caller's bytes. Its encoding is part of the format.
 type SnapshotHeader = (Sessions, Vec<KnownDisk>);
 
+/// An effect of the core that must keep its place among the applied entries.
+pub(super) enum Task {
+    /// `is_direct` is set for the entry of this node's oldest command of `propose_here`.
+    Apply {
+        index: Index,
+        payload: Payload,
+        is_direct: bool,
+    },
+    Restore(Arc<Snapshot>),
+    Read(RequestId),
+    /// Refuses the oldest command of `propose_here`.
+    RefuseDirect,
+}
+
 /// What the replica knows of the state machine.
 #[derive(Default)]
 pub(super) struct Machine {
-    /// The core's effects for the next poll. They needn't wait for a write, because they are about committed entries.
-    effects: Vec<Effect>,
+    /// The tasks for the next poll. They needn't wait for a write, because they are about committed entries.
+    tasks: Vec<Task>,
     pub applied: Index,
     sessions: Sessions,
     /// Whether any command was applied.
@@ -42,15 +55,15 @@ pub(super) struct Machine {
 impl Machine {
     /// Creates the state for a start, which begins by restoring the snapshot.
     pub fn new(snapshot: Option<Arc<Snapshot>>) -> Machine {
-        Machine { effects: snapshot.into_iter().map(Effect::Restore).collect(), ..Machine::default() }
+        Machine { tasks: snapshot.into_iter().map(Task::Restore).collect(), ..Machine::default() }
     }
 
-    pub fn queue(&mut self, effect: Effect) {
-        self.effects.push(effect);
+    pub fn queue(&mut self, task: Task) {
+        self.tasks.push(task);
     }
 
-    pub fn has_effects(&self) -> bool {
-        !self.effects.is_empty()
+    pub fn has_tasks(&self) -> bool {
+        !self.tasks.is_empty()
     }
 }
 
@@ -88,40 +101,38 @@ impl Replica {
     }
 
     pub(super) fn run_state_machine(&mut self) {
-        let mut effects = std::mem::take(&mut self.machine.effects);
-        self.events.reserve(effects.len());
-        for effect in effects.drain(..) {
-            match effect {
+        let mut tasks = std::mem::take(&mut self.machine.tasks);
+        self.events.reserve(tasks.len());
+        for task in tasks.drain(..) {
+            match task {
                 _ if self.machine.is_halted || self.is_stopped => {}
-                Effect::Apply { index, entry, request } => {
+                Task::Apply { index, payload, is_direct } => {
                     self.machine.applied = index;
-                    if let Payload::Command(command) = &entry.payload {
-                        self.apply(command, request);
+                    if let Payload::Command(command) = &payload {
+                        self.apply(command, is_direct);
                     }
                 }
-                Effect::Restore(snapshot) => self.restore(&snapshot),
-                Effect::Read { request, .. } => self.finish_reads(request),
-                Effect::Reject { request: DIRECT, .. } => {
+                Task::Restore(snapshot) => self.restore(&snapshot),
+                Task::Read(request) => self.finish_reads(request),
+                Task::RefuseDirect => {
                     if let Some(ticket) = self.commands.finish_direct() {
                         self.refuse(ticket, Refusal::LeadershipLost);
                     }
                 }
-                // Other requests are repeated to the next leader, and the other effects are never queued.
-                Effect::Reject { .. } | Effect::Persist(..) | Effect::Send { .. } | Effect::Note(_) => {}
             }
         }
         // The list is kept for its memory.
-        effects.shrink_to(MAX_SPARE_EFFECTS);
-        effects.append(&mut self.machine.effects);
-        self.machine.effects = effects;
+        tasks.shrink_to(MAX_SPARE_EFFECTS);
+        tasks.append(&mut self.machine.tasks);
+        self.machine.tasks = tasks;
     }
 
-    fn apply(&mut self, command: &[u8], request: Option<RequestId>) {
+    fn apply(&mut self, command: &[u8], is_direct: bool) {
         let Some((header, data)) = Header::split(command) else { return self.halt() };
         self.machine.bytes_since_snapshot += command.len();
         match header {
             Header::Direct => {
-                let ticket = if request == Some(DIRECT) { self.commands.finish_direct() } else { None };
+                let ticket = if is_direct { self.commands.finish_direct() } else { None };
                 self.deliver(data, ticket);
             }
             Header::Numbered { node, session, number, kind } => {

@@ -5,12 +5,13 @@ use std::fmt;
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
-use super::commands::Commands;
+use super::commands::{Commands, DIRECT};
 use super::encoding::hash;
+use super::event::View;
 use super::founding::Initialization;
 use super::history::Mark;
 use super::limits::MAX_SPARE_EFFECTS;
-use super::machine::Machine;
+use super::machine::{Machine, Task};
 use super::peers::{ME, Peers};
 use super::reads::Reads;
 use super::sessions::Session;
@@ -155,6 +156,7 @@ impl Replica {
         if self.is_stopped {
             return self.refuse_all();
         }
+        self.append_direct_commands();
         if self.server.next_deadline().is_some_and(|deadline| deadline <= self.now) {
             self.handle_deadline();
         }
@@ -178,7 +180,7 @@ impl Replica {
         self.ask_for_snapshot();
         self.release_held();
         self.begin_write();
-        self.needs_poll = self.machine.has_effects();
+        self.needs_poll = self.machine.has_tasks();
         std::mem::take(&mut self.events)
     }
 
@@ -193,7 +195,7 @@ impl Replica {
     /// Returns the role, the term, the leader and the members, as this node knows them.
     pub fn status(&self) -> Status {
         let members = self.server.configuration().members().into_iter();
-        Status {
+        Status(Box::new(View {
             term: self.server.current_term,
             commit_index: self.server.commit_index,
             lags: members.filter_map(|node| Some((self.peers.id(node), self.lag(node)?))).collect(),
@@ -201,7 +203,7 @@ impl Replica {
             role: self.role(),
             leader: self.server.leader().map(|leader| self.peers.id(leader)),
             members: self.peers.name_members(self.server.configuration()),
-        }
+        }))
     }
 
     /// Stops waiting for a request other than `propose_here`. Its ticket gets no event. What has been sent already may
@@ -255,9 +257,15 @@ impl Replica {
                 Effect::Persist(id, write) => self.writes.add(id, write),
                 Effect::Send { to, message, .. } => self.send_message(to, message),
                 Effect::Note(note) => has_new_members |= changes_members(&note),
-                Effect::Apply { .. } | Effect::Restore(_) | Effect::Read { .. } | Effect::Reject { .. } => {
-                    self.machine.queue(effect);
+                Effect::Apply { index, entry, request } => {
+                    let is_direct = request == Some(DIRECT);
+                    self.machine.queue(Task::Apply { index, payload: entry.payload, is_direct });
                 }
+                Effect::Restore(snapshot) => self.machine.queue(Task::Restore(snapshot)),
+                Effect::Read { request, .. } => self.machine.queue(Task::Read(request)),
+                Effect::Reject { request: DIRECT, .. } => self.machine.queue(Task::RefuseDirect),
+                // Other requests are repeated to the next leader.
+                Effect::Reject { .. } => {}
             }
         }
         effects.shrink_to(MAX_SPARE_EFFECTS);

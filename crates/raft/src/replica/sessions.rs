@@ -54,14 +54,15 @@ impl Sessions {
     /// Counts a command if it is the next of its session, and returns whether it is. A copy isn't, and neither is a
     /// command after a gap or of an earlier start.
     pub fn advance(&mut self, node: &str, session: Session, number: u64) -> bool {
-        let (begin, rows) = self.rows_of(node);
-        let (count, known) = (rows.len(), rows.iter().position(|row| row.session.storage == session.storage));
-        match known.map(|offset| &mut self.rows[begin + offset]) {
+        // There are few rows, and comparing their numbers is quicker than searching by name.
+        match self.rows.iter_mut().find(|row| row.session.storage == session.storage && *row.node == *node) {
             Some(row) if row.session == session && number == row.applied + 1 => row.applied = number,
             Some(row) if row.session.start < session.start && number == 1 => {
                 (row.session, row.applied) = (session, 1);
             }
             None if number == 1 => {
+                let (begin, rows) = self.rows_of(node);
+                let count = rows.len();
                 self.rows.insert(begin + count, Row { node: node.into(), session, applied: 1 });
                 if count == MAX_SESSIONS_PER_NODE {
                     self.rows.remove(begin);

@@ -83,6 +83,7 @@ impl Settings {
         let options = Options {
             election_timeout: (self.min_timeout, self.max_timeout),
             heartbeat: self.heartbeat,
+            max_batch: 1024,           // `Append::new` also limits the bytes
             max_uncommitted: u64::MAX, // `Replica::append` has its own limit
             snapshot_chunk: MAX_BATCH_BYTES as u64,
             ..Options::recommended()
