@@ -12,6 +12,7 @@ const [site, program, words = ''] = process.argv.slice(2);
 const MEDIA_TYPES = { '': 'text/html', '.css': 'text/css', '.js': 'text/javascript', '.wasm': 'application/wasm' };
 // The page ignores a second press that comes sooner.
 const DOUBLE_PRESS_MILLIS = 900;
+const MAX_HANDOUT_STOPS = 60;
 const PATIENCE_MILLIS = 150_000;
 
 using scratch = mkdtempDisposableSync(join(tmpdir(), 'raftarium-'));
@@ -27,7 +28,8 @@ const HAND_INS = Object.entries({
   'a class of 1,000': () => writeInput('class.zip', makeClass(1000)),
   'one forged code': () => writeInput('eve.txt', forgeHandIn(1, 590)),
   'a forged hand-in': () => writeInput('eve.txt', forgeHandIn(24, 55)),
-  'a text of 2 MB': () => writeInput('log.txt', '12:00:01 S1 sends AppendEntries(term=2, 1 entry).\n'.repeat(40_000) + forgeHandIn(1, 0)),
+  'a text of 2 MB': () =>
+    writeInput('log.txt', '12:00:01 S1 sends AppendEntries(term=2, 1 entry).\n'.repeat(40_000) + forgeHandIn(1, 0)),
   'a ZIP beyond the limit': () => writeInput('class.zip', makeExcess()),
 }).filter(([name]) => isWanted(name));
 
@@ -133,6 +135,7 @@ async function measureSlides(page, name, captions) {
   await report(page, `${name}: playing to the next slide`, turnTo(['ArrowRight'], captions - 5));
   await page.keyboard.press('Escape');
   await press(page, 'Share');
+  await page.selectOption('.story-range label:last-child select', `${Math.min(captions, MAX_HANDOUT_STOPS)}`);
   await report(page, `${name}: a handout`, async () => {
     await press(page, 'Print a handout');
     await waitForStatus(page, 'The handout is ready');
