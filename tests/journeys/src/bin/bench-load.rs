@@ -46,37 +46,30 @@ fn main() {
     for file in &files {
         println!("{:9} {:9}  {}", file.raw_size(), file.gzip_size(), file.name);
     }
+    // Emptying the caches is not enough: a browser that has shown the page may keep its compiled code.
     journey_from_blank_page("bench-load", async move |page: Page, site| {
         let url = &site.address;
-        // The first visit's service worker may take over the second visit, and isn't throttled.
-        page.devtools("Network.enable", json!({})).await;
-        page.devtools("Network.setBypassServiceWorker", json!({ "bypass": true })).await;
-        page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": RECORD_TIMINGS })).await;
-        let cold = visit(&page, url).await;
-        // Emptying the caches leaves the compiled code and the fonts in the browser's process.
-        let warm = visit(&page, url).await;
-
-        let is_early = |name: &str| name == "index.html" || warm.fetched.contains(&format!("{url}{name}"));
+        let timings = visit(&page, url).await;
+        let is_early = |name: &str| name == "index.html" || timings.fetched.contains(&format!("{url}{name}"));
         let early = || files.iter().filter(|file| is_early(&file.name));
         let raw: usize = early().map(File::raw_size).sum();
         let gzip: usize = early().map(File::gzip_size).sum();
         println!("{raw:9} {gzip:9}  fetched until a cluster moves");
-        println!("\nSeconds on slow 4G, with the processor throttled four times\n  cold   warm");
-        for (what, cold, warm) in [
-            ("first paint", cold.paint, warm.paint),
-            ("the first screen, as a picture", cold.picture, warm.picture),
-            ("a cluster moves", cold.moves, warm.moves),
-            ("all else on the page stands", cold.stands, warm.stands),
-            ("its first leader", cold.leader, warm.leader),
-        ] {
-            println!("{:6.2} {:6.2}  {what}", cold / 1000.0, warm / 1000.0);
-        }
+        println!("\nslow 4G, processor throttled four times, gzip");
+        println!("{:6.2} s  first paint", timings.paint / 1000.0);
+        println!("{:6.2} s  the first screen, as a picture", timings.picture / 1000.0);
+        println!("{:6.2} s  a cluster moves", timings.moves / 1000.0);
+        println!("{:6.2} s  all else on the page stands", timings.stands / 1000.0);
+        println!("{:6.2} s  its first leader", timings.leader / 1000.0);
     });
 }
 
 /// Loads the page with empty caches and returns the timings.
 async fn visit(page: &Page, url: &str) -> Timings {
-    page.visit_slowly(url, "").await;
+    // The service worker may take over during the visit, and isn't throttled.
+    page.devtools("Network.enable", json!({})).await;
+    page.devtools("Network.setBypassServiceWorker", json!({ "bypass": true })).await;
+    page.visit_slowly(url, RECORD_TIMINGS).await;
     page.wait_for("a leader", async |page| {
         page.eval::<bool>("return 'leader' in (window.seen ?? {})", vec![]).await.then_some(())
     })
