@@ -40,7 +40,8 @@ if (serviceWorker) {
   };
   // One request that hangs keeps the page from ever counting as loaded. A first visit counts as loaded just when the app
   // starts, and the copy's downloads would then compete with it for the network and the processor.
-  const events = 'begins' in document.documentElement.dataset ? ['whole'] : ['load', 'whole'];
+  const isFirstVisit = !serviceWorker.controller && 'begins' in document.documentElement.dataset;
+  const events = isFirstVisit ? ['whole'] : ['load', 'whole'];
   Promise.race(events.map((type) => new Promise((done) => addEventListener(type, done)))).then(async () => {
     try {
       await register();

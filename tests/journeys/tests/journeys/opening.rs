@@ -16,7 +16,7 @@ fn the_page_has_no_inline_code() {
     journey("nothing is inline", async |page: Page| {
         assert_eq!(page.count("meta[http-equiv=Content-Security-Policy]").await, 1);
         // Scripts may set styles. A style in the markup would violate the policy, which the console reports.
-        assert_eq!(page.count("script:not([src]), style").await, 0);
+        assert_eq!(page.count("script:not([src], [type='application/json']), style").await, 0);
     });
 }
 
