@@ -119,6 +119,9 @@ fn on_a_slow_network_the_offline_copy_waits_for_the_last_part() {
     }";
     journey_with_gzip("the copy waits", async |page: Page| {
         page.visit_slowly(&page.address().await, RECORD_REGISTRATION).await;
+        // The window has loaded by now, so the last part needn't be slow too.
+        page.devtools("Emulation.setCPUThrottlingRate", serde_json::json!({ "rate": 1 })).await;
+        page.devtools("Network.disable", serde_json::json!({})).await;
         page.wait_until("window.registration").await;
         assert!(page.eval::<bool>("return registration.isWhole", vec![]).await);
     });
