@@ -44,6 +44,9 @@ pub trait Model: Clone + Debug {
 /// Identifies a call within one [`Line`].
 pub type CallId = (u32, u64);
 
+/// A call whose answer never came, and that may still happen.
+pub type LostCall<'a, M> = (CallId, &'a Arc<<M as Model>::Call>);
+
 /// What is known of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
@@ -125,7 +128,7 @@ impl<M: Lookahead> Line<M> {
 
     /// Returns the state and the lost calls that may still happen in it. Returns `None` if several states are possible, or
     /// if a call is pending.
-    pub fn certain(&self) -> Option<(&M::State, impl Iterator<Item = (CallId, &Arc<M::Call>)>)> {
+    pub fn certain(&self) -> Option<(&M::State, impl Iterator<Item = LostCall<'_, M>>)> {
         let state = self.find_certain_state().filter(|_| self.pending.is_empty())?;
         Some((&**state, self.worlds.open_calls().iter().map(|open| (open.id, &open.call))))
     }
