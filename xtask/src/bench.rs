@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, cargo, command, find, output_of, root, run};
+use crate::command::{built_program, cargo, command, output_of, root, run};
 use crate::{npm, page};
 
 const MANIFEST: [&str; 3] = ["--locked", "--manifest-path", "benches/Cargo.toml"];
