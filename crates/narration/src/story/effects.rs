@@ -5,11 +5,12 @@ use crate::facts::{self, Effect, Expiry, MAX_NAMED_KEYS, NoChange, Trace};
 use crate::raft::Index;
 use crate::raft::log::Entry;
 use crate::sim::cluster::Cluster;
-use crate::store::shown;
+use crate::store::{Bytes, shown};
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// The number of characters of a key that has expired.
+/// The number of characters of a key that has expired, and of its value.
 const MAX_KEY_LETTERS: usize = 60;
+const MAX_VALUE_LETTERS: usize = 20;
 
 /// Says what a committed write did, unless it did all that it asked for. A write with a condition also gets a sentence until
 /// a store has applied it.
@@ -60,19 +61,24 @@ pub(super) fn label_expiry(cluster: &Cluster, index: Index, entry: &Entry) -> Op
     Some(label.to_string())
 }
 
-/// Says which keys have expired. The first few are named, and the others are counted.
+/// Says which keys have expired. The first few are named with their values, because a key may have a new value by
+/// now. The others are counted.
 pub fn describe_expiries(expiries: &[&Expiry]) -> Phrase {
     let mut keys = Vec::new();
     let mut count: usize = expiries.iter().map(|expiry| expiry.count).sum();
-    for key in expiries.iter().flat_map(|expiry| &expiry.keys) {
-        // A lock that was taken twice has expired twice, and is named once.
+    for key in expiries.iter().flat_map(|expiry| expiry.keys.iter().zip(&expiry.values)) {
+        // A lock that one owner took twice has expired twice, and is named once.
         if keys.contains(&key) {
             count -= 1;
         } else if keys.len() < MAX_NAMED_KEYS {
             keys.push(key);
         }
     }
-    let mut names: Vec<String> = keys.iter().map(|key| shown::key(key, MAX_KEY_LETTERS, &[])).collect();
+    let name = |(key, value): (&Bytes, &Option<Bytes>)| match value {
+        Some(value) => shown::assignment(key, &shown::value(value, MAX_VALUE_LETTERS), MAX_KEY_LETTERS, &[]),
+        None => shown::key(key, MAX_KEY_LETTERS, &[]),
+    };
+    let mut names: Vec<String> = keys.into_iter().map(name).collect();
     if count > names.len() {
         names.push(phrase!("console.expired.others", n = count - names.len()).to_string());
     }

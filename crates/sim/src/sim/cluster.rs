@@ -425,8 +425,8 @@ impl Cluster {
                     self.emit(EventDetail::Applied { server: id, index, term, payload, response, repeated });
                     self.record_applied(index, asked.filter(|_| !repeated));
                 }
-                Action::Expired { index, keys } => {
-                    self.observe_expiry(index, &keys);
+                Action::Expired { index, keys, values } => {
+                    self.observe_expiry(index, &keys, values);
                     self.emit(EventDetail::Expired { server: id, index, keys });
                 }
                 Action::Note(note) => {

@@ -1,10 +1,8 @@
 //! The record of keys that have expired. It only observes the run.
 
+pub use crate::host::MAX_NAMED_KEYS;
 use crate::raft::{Index, Time};
 use crate::store::Bytes;
-
-/// The number of keys that one expiry names.
-pub const MAX_NAMED_KEYS: usize = 3;
 
 /// The keys that expired at one entry, when a store first applied that entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +13,8 @@ pub struct Expiry {
     pub event: u64,
     /// The first few keys.
     pub keys: Vec<Bytes>,
+    /// The values that those keys had, with `None` for a hash or a set.
+    pub values: Vec<Option<Bytes>>,
     /// The number of all keys.
     pub count: usize,
 }

@@ -29,7 +29,7 @@ impl Cluster {
     }
 
     /// Remembers the keys that have expired in a store, unless another store has applied that entry before.
-    pub(super) fn observe_expiry(&mut self, index: Index, keys: &[Bytes]) {
+    pub(super) fn observe_expiry(&mut self, index: Index, keys: &[Bytes], values: Vec<Option<Bytes>>) {
         if index <= self.highest_applied {
             return;
         }
@@ -39,6 +39,7 @@ impl Cluster {
             at: self.now,
             event: self.current.id.0,
             keys: named,
+            values,
             count: keys.len(),
         });
         if self.expiries.len() > MAX_KEPT_EXPIRIES {

@@ -53,10 +53,11 @@ impl PartialEq for Props {
 pub(super) fn element_id(key: ItemKey) -> String {
     match key {
         ItemKey::Recorded(position) => format!("line-{position}"),
+        ItemKey::Reference(position) => format!("reference-{position}"),
         ItemKey::Printed(id) => format!("printed-{id}"),
         ItemKey::Elections(event) => format!("elections-{}", event.0),
         ItemKey::Waiting(number) => format!("waiting-{number}"),
-        ItemKey::Expiries(event) => format!("expiries-{}", event.0),
+        ItemKey::Expiries(index) => format!("expiries-{}", index.0),
         ItemKey::Unlisted => "unlisted".into(),
         ItemKey::Paste(number) => format!("paste-{number}"),
     }

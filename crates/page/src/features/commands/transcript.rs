@@ -10,7 +10,7 @@ use std::cell::LazyCell;
 use std::rc::Rc;
 
 use crate::facts;
-use crate::features::commands::transcript::state::{Item, Outline};
+use crate::features::commands::transcript::state::{Item, ItemKey, Outline};
 use crate::features::story::notes;
 use crate::model::activity::Role;
 use crate::model::context::Context;
@@ -55,8 +55,9 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
         Some((frame, _)) if is_tick && frame.cluster.now <= run.timeline.frame().cluster.now => {
             refresh(&cx.page(run, role))
         }
-        Some(_) | None => items::list(&cx.page(run, role)).into_iter().map(Rc::new).collect(),
+        Some(_) | None => None,
     };
+    let items = items.unwrap_or_else(|| items::list(&cx.page(run, role)).into_iter().map(Rc::new).collect());
     let before = run.commands.transcript.items.clone();
     let is_same = |(new, old): (&Rc<Item>, &Rc<Item>)| Rc::ptr_eq(new, old) || new == old;
     if items.len() != before.len() || !items.iter().zip(before.iter()).all(is_same) {
@@ -77,16 +78,22 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
     }
 }
 
-/// Returns the same items, with the answers that can still change described again.
-fn refresh(page: &RunPage) -> Vec<Rc<Item>> {
+/// Returns the same items, with the answers that can still change described again. Returns `None` if a new answer may belong
+/// below an election or an expiry.
+fn refresh(page: &RunPage) -> Option<Vec<Rc<Item>>> {
     let mut items = page.run.commands.transcript.items.to_vec();
     let lines = LazyCell::new(|| Vec::from_iter(page.run.listing().list()));
+    let mut has_happening_below = false;
     for item in items.iter_mut().rev() {
+        has_happening_below |= matches!(item.key, ItemKey::Elections(_) | ItemKey::Expiries(_));
         if item.answer().is_some_and(|answer| answer.is_pending || answer.can_change)
             && let Some(new) = items::describe_again(page, item.key, &lines).filter(|new| *new != **item)
         {
+            if has_happening_below && new.answer().is_some_and(|answer| !answer.is_pending) {
+                return None;
+            }
             *item = Rc::new(new);
         }
     }
-    items
+    Some(items)
 }

@@ -133,7 +133,7 @@ fn an_expiry_names_its_key_and_is_no_fault() {
     enter(&mut model, "run 1s");
     assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
     let text = model.run().commands.transcript().to_text();
-    assert!(text.ends_with("# lock has expired.\n"), "{text}");
+    assert!(text.ends_with("# lock = me has expired.\n"), "{text}");
     assert_eq!(faults::list(&model.run_page()), []);
     enter(&mut model, "go 300 ms");
     assert!(!model.run().commands.transcript().to_text().contains("expired"));

@@ -71,8 +71,8 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
     let expected = [
         "You crashed S1.",
         "timeout S2 Done.",
-        "SET a 1 OK. Saved. #3 at S2",
         "S2 was elected leader of term 2.",
+        "SET a 1 OK. Saved. #3 at S2",
     ];
     assert_eq!(items(&model), expected);
     let crash = model.run().commands.transcript().items[0].moment.unwrap();

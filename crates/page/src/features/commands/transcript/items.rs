@@ -1,17 +1,17 @@
 //! Lists the transcript's items: the branch's lines, the elections and expiries between them, and the commands that still wait.
 
-use crate::facts::{self, Expiry};
+use crate::facts::{self, Expiry, Reply};
 use crate::features::commands::answers;
 use crate::features::commands::console::issued::{Listed, MAX_LISTED_WAITING, Rank, Source};
 use crate::features::commands::queue::state::Waiting;
 use crate::features::commands::state::Commands;
-use crate::features::commands::transcript::state::{Content, Item, ItemKey};
+use crate::features::commands::transcript::state::{Answer, Content, Item, ItemKey};
 use crate::features::story::notes;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
-use crate::raft::{ServerId, Time};
+use crate::raft::{Index, ServerId, Time};
 use crate::recording::Author;
-use crate::sim::event::EventId;
+use crate::sim::event::{EventId, Trigger};
 use crate::sim::statement::Statement;
 use crate::story::effects;
 use crate::timeline::Timeline;
@@ -19,42 +19,132 @@ use crate::timeline::last_statement::last_event_id;
 use crate::timeline::target::SeekTarget;
 use crate::words::language::{Phrase, phrase};
 
-/// A place in a run. The event orders what happened at the same time.
-type Position = (Time, EventId);
+/// A place in a run. The event orders what happened at the same time, and the index orders the entries that one event applies.
+type Position = (Time, EventId, Index);
+
+/// The index of a position that comes after all entries of its event.
+const AFTER_ENTRIES: Index = Index(u64::MAX);
 
 /// Returns all items. The commands are in the order in which they were entered, even if some ran later, or still wait.
+///
+/// An election or an expiry comes after the commands that were done before it, and before the answers that followed it. If
+/// those two rules conflict, the command with the late answer is listed twice:
+///
+/// ```text
+/// c2: INCR n    Answered further down.
+/// kill S1       Done.
+/// S2 was elected leader of term 2.
+/// c2: INCR n    Result: 1. Saved.
+/// ```
 pub(super) fn list(page: &RunPage) -> Vec<Item> {
-    let playhead = (page.run.timeline.now(), last_event_id(page.run.timeline.player()));
+    let timeline = &page.run.timeline;
+    let playhead = (timeline.now(), last_event_id(timeline.player()), AFTER_ENTRIES);
+    let lines = list_lines(page, playhead);
+    let start = lines.iter().filter(|line| !line.item.is_undone).map(|line| line.position).min();
+    let mut reached = start.map_or(playhead, |it| playhead.min(it));
     let mut items = Vec::new();
-    let mut reached: Option<Position> = None;
-    for (position, item) in list_lines(page) {
-        if !item.is_undone {
-            let position = playhead.min(position);
-            items.extend(
-                reached.into_iter().flat_map(|from| describe_interval(&page.run.timeline, from, position)),
-            );
-            reached = reached.max(Some(position));
+    for (position, item) in order_by_answers(timeline, lines, playhead) {
+        if !item.is_undone && position > reached {
+            items.extend(describe_interval(timeline, reached, position));
+            reached = position;
         }
         items.push(item);
     }
-    items.extend(reached.into_iter().flat_map(|from| describe_interval(&page.run.timeline, from, playhead)));
+    items.extend(describe_interval(timeline, reached, playhead));
     items.extend(count_waiting(page));
     items
 }
 
-/// Returns the items of all lines in the order of typing, each with the place in the run at which it was entered.
-fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
+/// A line of *Commands*, with its places in the run.
+struct PlacedLine {
+    item: Item,
+    /// Where it was entered.
+    position: Position,
+    /// Where it ran. That is later if the page has held it back, and the playhead if the page still does.
+    ran_at: Position,
+}
+
+/// Returns the lines, each with the position up to which elections and expiries are listed above it.
+fn order_by_answers(
+    timeline: &Timeline,
+    lines: Vec<PlacedLine>,
+    playhead: Position,
+) -> Vec<(Position, Item)> {
+    let mut ordered = Vec::new();
+    let mut late_answers = Vec::new();
+    // The earliest position at which one of the lines below was done.
+    let mut limit = playhead;
+    for PlacedLine { item, ran_at, .. } in lines.into_iter().rev() {
+        let position = playhead.min(locate_answer(timeline, &item).unwrap_or(ran_at));
+        // Only recorded lines are in the order of time. Any other line may have been entered in the past.
+        let (ItemKey::Recorded(start), Some(answer)) = (item.key, item.answer().filter(|it| !it.is_pending))
+        else {
+            ordered.push((limit.min(position), item));
+            continue;
+        };
+        if position > limit && !describe_interval(timeline, limit, position).is_empty() {
+            let content = Content::Command(Box::new(refer_to(answer)));
+            ordered.push((limit.min(ran_at), Item { key: ItemKey::Reference(start), content, ..item }));
+            late_answers.push((position, item));
+        } else {
+            limit = limit.min(position);
+            ordered.push((limit, item));
+        }
+    }
+    ordered.reverse();
+    // Of two answers at one position, the earlier command's is inserted last, and so comes first.
+    for (position, item) in late_answers {
+        let place = ordered.iter().position(|(other, it)| *other >= position && !it.is_undone);
+        ordered.insert(place.unwrap_or(ordered.len()), (position, item));
+    }
+    ordered
+}
+
+/// Returns where a server sent its answer to an item's request; `None` if the item is no request, or has got no answer.
+fn locate_answer(timeline: &Timeline, item: &Item) -> Option<Position> {
+    let (client, sequence) = item.answer()?.call?;
+    let call = timeline.frame().cluster.clients.get(&client)?.call(sequence)?;
+    let end = call.end.as_ref().filter(|_| matches!(Reply::of(call), Reply::Answered(..)))?;
+    let events = timeline.player().kept_events();
+    let arrival =
+        events.binary_search_by_key(&end.event, |event| event.id).ok().map(|nth| &events[nth].trigger);
+    let index = call.applied.unwrap_or(AFTER_ENTRIES);
+    // A key may expire while an answer with its value is on its way.
+    Some(match arrival {
+        Some(Trigger::Arrival(packet)) => (packet.sent_at, packet.sent_in, index),
+        _ => (end.at, end.event, index),
+    })
+}
+
+/// Returns what is shown in a command's place in the order of typing, if its answer is listed further down.
+fn refer_to(answer: &Answer) -> Answer {
+    Answer {
+        command: answer.command.clone(),
+        is_typed: answer.is_typed,
+        detail: phrase!("console.answered_below").to_string(),
+        ..Answer::default()
+    }
+}
+
+/// Returns all lines in the order of typing.
+fn list_lines(page: &RunPage, playhead: Position) -> Vec<PlacedLine> {
     let is_story = notes::are_told(page);
     // A story's later commands would give its end away.
     let lines = Vec::from_iter(page.run.listing().list().filter(|it| !(it.is_later && is_story)));
     let locate = |at: Time| {
         let events = page.run.timeline.player().kept_events();
         let before = &events[..events.partition_point(|event| event.at < at)];
-        (at, before.last().map_or(EventId(0), |event| event.id))
+        (at, before.last().map_or(EventId(0), |event| event.id), AFTER_ENTRIES)
+    };
+    let place = |line: &Listed| {
+        let item = of_line(page, line);
+        let event = item.event.unwrap_or_else(|| find_event_before(&page.run.commands, line));
+        let ran_at = (line.at, event, AFTER_ENTRIES);
+        PlacedLine { item, position: line.queued_at.map_or(ran_at, locate), ran_at }
     };
     let mut queued = Vec::new();
-    for line in lines.iter().rev() {
-        queued.extend(line.queued_at.map(|at| (line.rank, locate(at), of_line(page, line))));
+    for line in lines.iter().rev().filter(|line| line.queued_at.is_some()) {
+        queued.push((line.rank, place(line)));
     }
     let entered = page.run.commands.queue.entered(&page.run.timeline).len();
     for (nth, waiting) in page.run.commands.queue.commands().enumerate().take(MAX_LISTED_WAITING) {
@@ -65,22 +155,18 @@ fn list_lines(page: &RunPage) -> Vec<(Position, Item)> {
         };
         let rank =
             Rank::of_queued(page.run.timeline.player().recording(), waiting.entered_at, waiting.line.turn);
-        queued.push((rank, locate(waiting.entered_at), item));
+        queued.push((rank, PlacedLine { item, position: locate(waiting.entered_at), ran_at: playhead }));
     }
-    queued.sort_by_key(|(rank, ..)| *rank);
+    queued.sort_by_key(|(rank, _)| *rank);
     let mut queued = queued.into_iter().peekable();
     let mut merged = Vec::new();
     for line in lines.iter().rev().filter(|line| line.queued_at.is_none()) {
-        while let Some((_, position, item)) = queued.next_if(|(rank, ..)| *rank < line.rank) {
-            merged.push((position, item));
+        while let Some((_, earlier)) = queued.next_if(|(rank, _)| *rank < line.rank) {
+            merged.push(earlier);
         }
-        let item = of_line(page, line);
-        merged.push((
-            (line.at, item.event.unwrap_or_else(|| find_event_before(&page.run.commands, line))),
-            item,
-        ));
+        merged.push(place(line));
     }
-    merged.extend(queued.map(|(_, position, item)| (position, item)));
+    merged.extend(queued.map(|(_, line)| line));
     merged
 }
 
@@ -117,7 +203,11 @@ pub(super) fn describe_again(page: &RunPage, key: ItemKey, lines: &[Listed]) -> 
             Some(of_line(page, lines.iter().find(|it| it.key == key)?))
         }
         ItemKey::Waiting(id) => Some(of_waiting(page.run, page.run.commands.queue.get(id)?)),
-        ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
+        ItemKey::Reference(_)
+        | ItemKey::Elections(_)
+        | ItemKey::Expiries(_)
+        | ItemKey::Unlisted
+        | ItemKey::Paste(_) => None,
     }
 }
 
@@ -212,12 +302,12 @@ fn describe_interval(timeline: &Timeline, from: Position, to: Position) -> Vec<I
 
 /// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
 fn describe_expiries(timeline: &Timeline, from: Position, to: Position) -> Option<Item> {
-    let later =
-        facts::recent_expiries(&timeline.frame().cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
-    let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
+    let locate = |expiry: &Expiry| (expiry.at, EventId(expiry.event), expiry.index);
+    let later = facts::recent_expiries(&timeline.frame().cluster).skip_while(|it| locate(it) <= from);
+    let expiries: Vec<&Expiry> = later.take_while(|it| locate(it) <= to).collect();
     let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
     let sentence = effects::describe_expiries(&expiries).to_string();
-    Some(Item { moment, ..new_item(ItemKey::Expiries(from.1), Content::Sentence(sentence)) })
+    Some(Item { moment, ..new_item(ItemKey::Expiries(expiries[0].index), Content::Sentence(sentence)) })
 }
 
 /// Returns one item for all elections that were won after `from` and up to `to`; `None` if none was.
@@ -226,7 +316,8 @@ fn describe_elections(timeline: &Timeline, from: Position, to: Position) -> Opti
     let mut count = 0;
     let mut latest = None;
     for (id, lane) in lanes {
-        let count_until = |end: Position| lane.crowns.partition_point(|&(event, at)| (at, event) <= end);
+        let count_until =
+            |end: Position| lane.crowns.partition_point(|&(event, at)| (at, event, Index(0)) <= end);
         let won = lane.crowns.get(count_until(from)..count_until(to)).unwrap_or_default();
         count += won.len();
         latest = latest.max(won.last().map(|(event, _)| (*event, *id)));

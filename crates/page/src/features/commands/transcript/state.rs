@@ -70,12 +70,14 @@ pub struct Item {
 pub enum ItemKey {
     /// The line that begins at this position of the recording.
     Recorded(usize),
+    /// The place where that line was entered, if its answer is listed further down.
+    Reference(usize),
     /// The console's entry with this id.
     Printed(usize),
     /// The elections after this event.
     Elections(EventId),
-    /// The keys that expired after this event.
-    Expiries(EventId),
+    /// The keys that expired from this entry on.
+    Expiries(Index),
     /// The waiting command with this id.
     Waiting(usize),
     /// The count of the waiting commands that aren't listed.

@@ -77,7 +77,7 @@ fn lines_that_are_added_to_an_old_run_have_the_new_meanings() {
         enter(&mut model, line);
     }
     assert_eq!(statements(&model).last().unwrap(), "partition S1 | S2 S3");
-    assert!(model.run().commands.transcript().to_text().contains("lock has expired"));
+    assert!(model.run().commands.transcript().to_text().contains("lock = me has expired"));
 }
 
 #[test]
