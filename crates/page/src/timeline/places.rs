@@ -2,8 +2,8 @@
 
 use crate::base::direction::Direction;
 use crate::raft::{Index, Term, Time};
-use crate::recording::Player;
 use crate::recording::timeline::{Category, Kind};
+use crate::recording::{Moment, Player};
 use crate::sim::event::EventId;
 use crate::words::language::{Phrase, phrase};
 
@@ -90,6 +90,10 @@ pub(crate) fn seek_to(player: &mut Player, target: SeekTarget, latest: Time) -> 
             player.seek(time.min(latest));
             return Ok(());
         }
+        SeekTarget::Statement(at, nth) => {
+            player.go_to(Moment { at, after: Some(nth) }.within(latest));
+            return Ok(());
+        }
         SeekTarget::Turn(..) => return Ok(()),
         SeekTarget::Event(id) => Some(id).filter(|id| *id <= last_event(player, latest)),
         SeekTarget::Term(wanted) => find_turning_point(player, |kind| kind == Kind::Election(wanted))
@@ -117,7 +121,7 @@ fn last_event(player: &mut Player, latest: Time) -> EventId {
 
 fn not_found_message(target: SeekTarget) -> String {
     match target {
-        SeekTarget::Moment(time) => {
+        SeekTarget::Moment(time) | SeekTarget::Statement(time, _) => {
             phrase!("go.no_moment", time = crate::words::format_time(time)).to_string()
         }
         SeekTarget::Event(EventId(number)) => phrase!("go.no_event", number = number).to_string(),

@@ -9,6 +9,8 @@ use crate::sim::event::EventId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SeekTarget {
     Moment(Time),
+    /// Right before the statement that has this time, and this number of earlier events at that time.
+    Statement(Time, u32),
     /// Right after an event.
     Event(EventId),
     /// The election of this term's leader, or the start of the term if it had none.

@@ -16,6 +16,7 @@ use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::commands::transcript::state::{Answer, Content, Item, ItemKey};
 use crate::ui::state::model::action::{Action, SeekAction};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::timeline::target::SeekTarget;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::commands::{sentence, transcript_line, typed_line};
 use crate::words::gap_after;
@@ -72,7 +73,9 @@ pub(super) fn ItemView(Props { item, place, send }: &Props) -> Html {
         Content::Command(answer) => draw_command(answer, place.is_newest_answer, &is_unfolded, send),
     };
     let class = classes!("exchange", item.is_undone.then_some("undone"), place.is_news.then_some("is-news"));
-    let label = phrase!("console.go_back").text();
+    let is_statement = matches!(item.moment, Some(SeekTarget::Statement(..)));
+    let label =
+        if is_statement { phrase!("console.go_before").text() } else { phrase!("console.go_back").text() };
     html! {
         <div {class} id={element_id(item.key)} data-later={item.is_later.then_some("later")} data-said={item.event.map(|it| it.0.to_string())}>
             { content }

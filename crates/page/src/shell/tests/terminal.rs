@@ -78,7 +78,9 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
     let crash = model.run().commands.transcript().items[0].moment.unwrap();
     update(&mut model, SeekAction::GoTo(crash));
     assert_eq!(model.run().timeline.now(), Time(60_000));
-    assert_eq!(items(&model), ["You crashed S1.", "timeout S2", "SET a 1"]);
+    assert!(model.run().commands.transcript().items.iter().all(|item| item.is_later), "{:?}", items(&model));
+    enter(&mut model, "kill S2");
+    assert_eq!(statements(&model), ["timeout S1", "kill S2"]);
 }
 
 #[test]

@@ -233,7 +233,11 @@ fn of_line(page: &RunPage, line: &Listed) -> Item {
             (describe_command(page, line), answers::find_event(page.run.timeline.player(), recorded.last()))
         }
     };
-    let moment = event.map_or(SeekTarget::Moment(line.at), SeekTarget::Event);
+    // A command that is typed there takes this one's place.
+    let moment = match &line.source {
+        Source::Recorded(recorded) => SeekTarget::Statement(line.at, recorded.first().nth),
+        Source::Unrecorded(_) | Source::Output(_) => SeekTarget::Moment(line.at),
+    };
     Item {
         moment: (!line.is_undone && matches!(content, Content::Command(_))).then_some(moment),
         event,

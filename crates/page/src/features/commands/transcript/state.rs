@@ -57,7 +57,7 @@ pub struct Outline {
 pub struct Item {
     pub key: ItemKey,
     pub content: Content,
-    /// Where the item happened; `None` if it hasn't, or in another branch.
+    /// Where the item happened, or the moment before its command ran; `None` if it hasn't, or in another branch.
     pub moment: Option<SeekTarget>,
     /// The event of its last statement; `None` unless it is recorded, and that event is in memory.
     pub event: Option<EventId>,
