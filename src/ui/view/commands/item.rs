@@ -171,7 +171,8 @@ fn describe_origin(answer: &Answer) -> String {
     let entry = answer.entry.map(|index| phrase!("entry", index = index).to_string());
     let server = answer.server.map(|id| id.to_string());
     let took = (!answer.took.is_empty()).then(|| answer.took.clone());
-    Vec::from_iter([entry, server, took].into_iter().flatten()).join(" · ")
+    let held = (!answer.held.is_empty()).then(|| phrase!("console.held", time = &answer.held).to_string());
+    Vec::from_iter([entry, server, took, held].into_iter().flatten()).join(" · ")
 }
 
 fn draw_table(rows: &[Vec<String>]) -> Html {

@@ -167,6 +167,9 @@ pub(super) fn of_command(page: &RunPage, command: &Listed) -> Answer {
     let has_outcome = command.has_answer() && !command.is_later && !command.is_undone;
     let mut answer = if has_outcome { describe_outcome(page.run, command) } else { Answer::default() };
     answer.is_typed = command.is_typed();
+    if let Some(entered_at) = command.queued_at.filter(|at| *at < command.at && !answer.took.is_empty()) {
+        answer.held = words::span(command.at - entered_at);
+    }
     let text = command.text();
     answer.command = text
         .as_deref()
@@ -396,7 +399,12 @@ pub(super) fn describe_obstacle(cluster: &Cluster, client: ClientId, call: &Call
     let id = call.asked;
     let network = &cluster.network;
     if cluster.machines.get(&id).is_none_or(|machine| machine.host.is_none()) {
-        Some(phrase!("result.why.off", s = id))
+        let is_misled = call.operation.at.is_none() && facts::is_removed(cluster, id);
+        Some(if is_misled {
+            phrase!("console.stuck.removed", s = id)
+        } else {
+            phrase!("result.why.off", s = id)
+        })
     } else if cluster.machines[&id].paused {
         Some(phrase!("result.why.paused", s = id))
     } else if network.is_cut(client.into(), id.into()) || network.is_cut(id.into(), client.into()) {

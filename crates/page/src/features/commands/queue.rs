@@ -64,8 +64,6 @@ fn find_due_command(commands: &Commands, cluster: &Cluster) -> Option<WaitingId>
                 return Some(*id);
             }
             blocked.push(lane);
-        } else if lane == Lane::Changes && waiting::restores_majority(cluster, statement) {
-            return Some(*id);
         }
     }
     None
@@ -133,7 +131,6 @@ pub(super) fn is_due(
     let is_behind_others =
         has_company && commands.queue.statements().any(|earlier| Lane::of(earlier, leader).holds_up(lane));
     !is_behind_others && waiting::find_reason(commands, cluster, statement, leader).is_none()
-        || waiting::restores_majority(cluster, statement)
 }
 
 /// Returns whether a statement is a request that keeps its order: a write, or a read that leaves its server and its

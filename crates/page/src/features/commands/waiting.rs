@@ -55,7 +55,9 @@ pub(super) fn find_reason<'a>(
             .map(Reason::Request);
     }
     let Some(leader) = settled_leader(cluster) else {
-        return (!can_save_change(cluster, statement)).then_some(Reason::Leader);
+        // Without a majority, the wait might never end, and the change would take effect when nobody expects it any more.
+        let can_wait = Scene::of(cluster).majority_side.is_some();
+        return (can_wait && !can_save_change(cluster, statement)).then_some(Reason::Leader);
     };
     match statement {
         Statement::Transfer { .. } => {
@@ -68,7 +70,7 @@ pub(super) fn find_reason<'a>(
     }
 }
 
-/// Says why a command in the queue waits.
+/// Says why a command in the queue waits. Each sentence names the page, because no server knows of the command yet.
 pub fn describe(commands: &Commands, cluster: &Cluster, statement: &Statement) -> Phrase {
     match find_reason(commands, cluster, statement, accepting_leader(commands, cluster)) {
         None => phrase!("result.waits.turn"),
@@ -89,7 +91,6 @@ fn describe_missing_leader(cluster: &Cluster, is_for_change: bool) -> Phrase {
         Some(_) if !is_for_change => phrase!("result.waits.successor"),
         Some(leader) if prospects::is_at_rest(leader) => phrase!("result.waits.turn"),
         Some(_) => phrase!("result.waits.change"),
-        None if is_for_change && scene.majority_side.is_none() => phrase!("result.waits.majority"),
         None if scene.leader.is_some() => phrase!("result.waits.able_leader"),
         None => phrase!("result.waits.leader"),
     }
@@ -111,14 +112,6 @@ fn can_save_change(cluster: &Cluster, statement: &Statement) -> bool {
     let goal = cluster.resolve_leader(statement).ok().and_then(|it| ChangeGoal::of(&it));
     let (Some(leader), Some(ChangeGoal::Members(change))) = (leader, goal) else { return false };
     prospects::is_at_rest(leader) && facts::can_save_change(cluster, leader, &change)
-}
-
-/// Returns whether a statement is a change that gives the leader its majority back. Such a change goes before the
-/// others, which may be waiting for that very majority.
-pub(super) fn restores_majority(cluster: &Cluster, statement: &Statement) -> bool {
-    is_change(statement)
-        && cluster.leader().is_some_and(|leader| !facts::reaches_majority(cluster, leader))
-        && can_save_change(cluster, statement)
 }
 
 /// Returns whether a working leader is about to step down, so that a request should wait for its successor. With the

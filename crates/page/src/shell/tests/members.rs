@@ -91,15 +91,50 @@ fn a_leader_with_half_of_the_voters_can_change_them() {
     for (servers, faults, change, answer) in [
         (2, "kill S2", "remove S2", "Removed. It is off."),
         (4, "kill S3 S4", "remove S3", "Removed. It is off."),
-        (2, "add S3 learner; run 100ms; kill S2; add S4", "remove S2", "Removed. It is off."),
+        (2, "add S3 learner; run 100ms; kill S2", "remove S2", "Removed. It is off."),
     ] {
         let mut model = after(servers, &format!("{faults}; run 200ms"));
         assert_eq!(super::advice::list_buttons(&model).last().unwrap(), change);
         [change, "run 40ms"].iter().for_each(|line| enter(&mut model, line));
         assert!(replies(&model).contains(&format!("{change} → {answer}")), "{:?}", replies(&model));
     }
-    let model = after(5, "kill S3 S4 S5; run 200ms; remove S5");
-    assert_eq!(replies(&model)[0], "remove S5 → Waits: this needs a majority too. [Cancel]");
+}
+
+#[test]
+fn a_change_without_a_majority_is_sent_or_refused_at_once() {
+    let model = after(5, "kill S3 S4 S5; run 200ms; remove S2");
+    assert_eq!(statements(&model).last().unwrap(), "remove S2");
+    assert_eq!(replies(&model)[0], "remove S2 → Waits: this needs a majority too.");
+    for lines in ["kill S1 S2 S3; remove S2", "add S6; remove S2; kill S1 S3 S4"] {
+        let model = after(5, lines);
+        assert!(model.run().commands.queue().is_empty(), "{lines}");
+        assert!(
+            replies(&model).iter().any(|it| it.starts_with("remove S2 → Not done")),
+            "{:?}",
+            replies(&model)
+        );
+    }
+}
+
+#[test]
+fn a_finished_change_grows_no_button() {
+    for lines in [
+        "add S4 learner; run 200ms; promote S4; run 200ms; kill S4",
+        "add S4 learner; run 200ms; promote S4; run 200ms; partition S4",
+        "add S4 learner; run 200ms; promote S4; run 200ms; demote S4; run 200ms",
+        "add S4; kill S4; run 5s; start S4; run 200ms; promote S4; run 200ms; kill S4",
+    ] {
+        let model = after(3, lines);
+        let mut answers = model.run().commands.transcript().items.iter().filter_map(|item| item.answer());
+        assert_eq!(answers.find(|it| it.command.starts_with("add")).unwrap().offer, None, "{lines}");
+    }
+}
+
+#[test]
+fn a_client_that_asks_a_removed_server_is_explained() {
+    let model = after(5, "kill S1; run 1s; remove S1; run 1s; c2: INCR n; run 50ms");
+    let obstacle = &crate::features::commands::answers::latest(&model.run_page())[0].obstacle;
+    assert!(obstacle.starts_with("S1 has left the cluster"), "{obstacle}");
 }
 
 #[test]

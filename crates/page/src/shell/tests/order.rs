@@ -232,7 +232,10 @@ fn a_waiting_request_says_why_and_can_be_sent_now() {
     let mut model = steady_cluster();
     paste(&mut model, &["kill S2 S3", "SET a 1", "GET a", "run 2s", "GET b @S1", "GET c @S1 local"]);
     let answer = answers::of_waiting(model.run(), model.run().commands.queue().commands().next().unwrap());
-    assert_eq!((&*answer.command, &*answer.detail), ("GET a", "Waits so as not to overtake SET a 1."));
+    assert_eq!(
+        (&*answer.command, &*answer.detail),
+        ("GET a", "The page holds it, so that it can't overtake SET a 1.")
+    );
     update(&mut model, answer.send_now.unwrap());
     assert!(
         model.run().commands.queue().is_empty() && statements(&model).last().unwrap().ends_with("GET a @S1")

@@ -140,7 +140,7 @@ fn an_answer_comes_in_about_five_seconds_after_the_old_leader_is_back() {
 fn a_command_waits_for_the_election_and_can_be_cancelled() {
     let mut model = settled();
     ["kill S1", "SET x 1", "SET y 2"].iter().for_each(|line| enter(&mut model, line));
-    assert_eq!(replies(&model)[0], "SET y 2 → Waits for a leader. [Cancel]");
+    assert_eq!(replies(&model)[0], "SET y 2 → The page holds it until a server leads. [Cancel]");
     press_offer(&mut model, "Cancel");
     await_reply(&mut model, "SET x 1 → OK. Saved. [GET x]");
     assert_eq!(statements(&model).len(), 2);
@@ -187,7 +187,8 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
     assert_eq!(statements(&model), ["add S6"]);
     assert_eq!(
         replies(&model),
-        ["remove S3", "add S7"].map(|it| format!("{it} → Waits for the change before it. [Cancel]"))
+        ["remove S3", "add S7"]
+            .map(|it| format!("{it} → The page holds it until the earlier change ends. [Cancel]"))
     );
     await_reply(&mut model, "remove S3 → Removed. It is off.");
     assert_eq!(replies(&model)[1], "add S7 → Joined, with a vote.");

@@ -50,7 +50,7 @@ pub(super) fn items(model: &Model) -> Vec<String> {
 fn commands_stand_as_typed_with_their_answers_entries_and_servers() {
     let mut model = five_servers();
     enter_all(&mut model, &["etcdctl put a 1", "hset db host:pg port:5432", "HGETALL db @S1 local", "get a"]);
-    assert!(items(&model)[3].starts_with("get a Waits"), "{:?}", items(&model));
+    assert!(items(&model)[3].starts_with("get a The page holds it"), "{:?}", items(&model));
     enter_all(&mut model, &["", "HGETALL db", ""]);
     let expected = [
         "etcdctl put a 1 OK. Saved. #2 at S1",
@@ -144,7 +144,7 @@ fn each_answer_is_spoken_once_and_so_is_a_stuck_write() {
 fn a_skip_without_an_answer_stops_after_the_timeout_and_says_why() {
     for (lines, cause) in [
         (["kill S3 S4 S5", "SET a 1 @S1"], "S1 hears from too few servers."),
-        (["kill S1 S2 S3", "GET a"], "Waits for a leader."),
+        (["kill S1 S2 S3", "GET a"], "The page holds it until a server leads."),
     ] {
         let mut model = five_servers();
         enter_all(&mut model, &lines);

@@ -61,11 +61,13 @@ fn a_write_that_looks_for_the_leader_is_neither_overtaken_nor_given_up() {
 #[test]
 fn a_change_that_waits_says_why_and_does_not_hide_a_newer_answer() {
     let mut model = paused_cluster(5, true);
-    enter_all(&mut model, &["kill S2 S3 S4", "add S6", "SET city Oslo"]);
-    let commands = answers::latest(&model.run_page()).into_iter().map(|answer| answer.command);
-    assert_eq!(Vec::from_iter(commands), ["SET city Oslo", "add S6"]);
-    let line = super::voice::line(&model).text;
-    assert!(line.ends_with("add S6 → Waits: this needs a majority too."), "{line}");
+    enter_all(&mut model, &["add S6", "add S7", "SET city Oslo"]);
+    let [newer, change] = &answers::latest(&model.run_page())[..] else { panic!() };
+    assert_eq!([&newer.command, &change.command], ["SET city Oslo", "add S7"]);
+    assert!(change.detail.starts_with("The page holds it"), "{change:?}");
+    enter(&mut model, "run 1s");
+    let answers = answers::latest(&model.run_page());
+    assert!(answers[0].held.is_empty() && answers[1].held.ends_with("ms"), "{answers:?}");
 }
 
 /// What each branch must write, and which branch is open.
@@ -229,7 +231,7 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
 fn a_command_that_is_entered_after_the_playhead_comes_later_and_a_fork_strikes_it_out() {
     let mut model = paused_cluster(3, true);
     let before = model.run().timeline.now();
-    enter_all(&mut model, &["run 5ms", "kill S1 S2", "SET waiting yes", "add S4", "run 500ms"]);
+    enter_all(&mut model, &["run 5ms", "kill S1 S2", "SET waiting yes", "GET waiting", "run 500ms"]);
     assert_eq!(model.run().commands.queue().len(), 2);
     let list = |model: &Model, is_wanted: fn(&Item) -> bool| {
         let items = model.run().commands.transcript().items.iter().filter(|item| is_wanted(item));
@@ -239,7 +241,7 @@ fn a_command_that_is_entered_after_the_playhead_comes_later_and_a_fork_strikes_i
         }))
     };
     let expected =
-        ["kill S1 S2", "SET waiting yes", "add S4", "run 500ms"].map(|line| (line.to_string(), false));
+        ["kill S1 S2", "SET waiting yes", "GET waiting", "run 500ms"].map(|line| (line.to_string(), false));
 
     update(&mut model, SeekAction::ToTime(before));
     assert_eq!(list(&model, |item| item.is_later), expected);

@@ -114,6 +114,8 @@ pub struct Answer {
     pub table: Vec<Vec<String>>,
     /// How long the command took, such as `52 ms`; empty unless it has succeeded and time has passed.
     pub took: String,
+    /// The part of that time for which the page held the command back; empty if there is none.
+    pub held: String,
     /// The client and the sequence number of a request.
     pub call: Option<(ClientId, u64)>,
     /// The server that got a request or a change.
