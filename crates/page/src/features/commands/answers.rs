@@ -21,7 +21,8 @@ use crate::model::action::{Action, TimeAction};
 use crate::model::activity::Role;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
-use crate::raft::Time;
+use crate::raft::membership::Change;
+use crate::raft::{ServerId, Time};
 use crate::recording::{Author, Player, Timed};
 use crate::script::presets::LIKE_ETCD;
 use crate::sim::client::Call;
@@ -186,7 +187,8 @@ pub(super) fn of_command(page: &RunPage, command: &Listed) -> Answer {
         answer.offer = None;
     }
     // In a lesson or a story, the button would give the answer away.
-    if matches!(page.role, Role::FreePlay) {
+    // An older line that has ended gets no button for a fault that came after it.
+    if matches!(page.role, Role::FreePlay) && (answer.is_pending || command.is_newest) {
         offer_unchecked_read(&mut answer, cluster);
     }
     answer
@@ -242,9 +244,7 @@ fn asks_lonely_leader(cluster: &Cluster, call: &Call) -> bool {
 fn describe_outcome(run: &Run, command: &Listed) -> Answer {
     let outcome = match &command.source {
         Source::Recorded(line) => of_recorded(run, line, command),
-        Source::Unrecorded(unrecorded) => {
-            of_unrecorded(&run.timeline.frame().cluster, unrecorded, command.at)
-        }
+        Source::Unrecorded(unrecorded) => of_unrecorded(&run.timeline, unrecorded, command.at),
         Source::Output(_) => None,
     };
     outcome.unwrap_or_else(|| result(phrase!("result.done")))
@@ -265,7 +265,7 @@ fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answe
         );
     }
     let newest = command.is_newest.then_some(statement);
-    change(cluster, statement, command.at, event)
+    change(&run.timeline, statement, command.at, event)
         .or_else(|| newest.filter(|it| **it == Statement::Heal(None)).and_then(|_| lasting_loss(cluster)))
         .or_else(|| lasting_disk_speeds(cluster, newest?))
         .or_else(|| etcd_differences(newest?))
@@ -305,7 +305,7 @@ fn find_refusal(run: &Run, position: usize) -> Option<String> {
 }
 
 /// Describes a command that has left no statement; `None` if it was simply done.
-fn of_unrecorded(cluster: &Cluster, command: &Unrecorded, at: Time) -> Option<Answer> {
+fn of_unrecorded(timeline: &Timeline, command: &Unrecorded, at: Time) -> Option<Answer> {
     let remark = |text: &str| Answer { detail: text.into(), ..Answer::default() };
     match (&command.reply, &command.statement) {
         (CommandReply::None | CommandReply::Done, _) => None,
@@ -319,7 +319,7 @@ fn of_unrecorded(cluster: &Cluster, command: &Unrecorded, at: Time) -> Option<An
         (CommandReply::Sent(Some(reply)), Some(Statement::Ask { .. })) => {
             Some(Answer { result: reply.clone(), ..Answer::default() })
         }
-        (CommandReply::Sent(_), statement) => change(cluster, statement.as_ref()?, at, None),
+        (CommandReply::Sent(_), statement) => change(timeline, statement.as_ref()?, at, None),
     }
 }
 
@@ -532,7 +532,8 @@ fn of_watch(watch: &WatchProgress) -> Answer {
 }
 
 /// Describes a change of members or of the leader that was entered at this time; `None` for other statements.
-fn change(cluster: &Cluster, statement: &Statement, at: Time, event: Option<EventId>) -> Option<Answer> {
+fn change(timeline: &Timeline, statement: &Statement, at: Time, event: Option<EventId>) -> Option<Answer> {
+    let cluster = &timeline.frame().cluster;
     if let Statement::Kill(server) = statement {
         // In `kill leader`, the id is a placeholder that belongs to no server.
         let was_removed = cluster.machines.contains_key(server)
@@ -566,13 +567,18 @@ fn change(cluster: &Cluster, statement: &Statement, at: Time, event: Option<Even
         answer.can_change |= request.has_admitted_learner().is_none()
             || cluster.leader().is_none()
             || facts::list_learners(cluster).contains(server);
-        let promotion = answers::offer_promotion(cluster, request);
+        let mut later = facts::recent_changes(cluster).take_while(|it| it.event != request.event);
+        let is_superseded = later.any(|it| concerns(&it.goal, *server));
+        let promotion = answers::offer_promotion(cluster, request).filter(|_| !is_superseded);
         answer.offer = promotion.map(|(label, statement)| {
             (label.to_string(), Action::Command(action::Command::Offered(statement.to_string())))
         });
     }
     if let Some(obstacle) = ChangeObstacle::of(cluster, request)
         && let Some(remedy) = obstacle.remedy(cluster)
+        // A change that has ended offers to repair only the fault that it met, and only once.
+        && (request.state.is_open()
+            || request.obstacle == Some(obstacle) && !has_run_since(timeline.player(), request.updated_at, &remedy))
     {
         let retry = if answer.has_failed { goal.statement().to_string() } else { String::new() };
         let label = answers::name_remedy(obstacle).to_string();
@@ -583,4 +589,25 @@ fn change(cluster: &Cluster, statement: &Statement, at: Time, event: Option<Even
         answer.detail = phrase!("result.off").to_string();
     }
     Some(answer)
+}
+
+/// Returns whether a change names this server as a member.
+fn concerns(goal: &ChangeGoal, id: ServerId) -> bool {
+    match goal {
+        ChangeGoal::Members(
+            Change::Add { server, .. }
+            | Change::Promote(server)
+            | Change::Demote(server)
+            | Change::Remove(server),
+        ) => *server == id,
+        ChangeGoal::Members(Change::Reconfigure(voters)) => voters.contains(&id),
+        ChangeGoal::Handover(_) => false,
+    }
+}
+
+/// Returns whether a statement has run between this time and the playhead.
+fn has_run_since(player: &Player, time: Time, statement: &Statement) -> bool {
+    let start = player.recording().count_before(time);
+    let count = player.executed_statement_count().saturating_sub(start);
+    player.recording().acts.from(start).take(count).any(|act| act.statement == *statement)
 }
