@@ -7,6 +7,7 @@ pub mod line;
 
 use std::rc::Rc;
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::store::shown;
@@ -25,6 +26,8 @@ use crate::words::language::phrase;
 /// The number of older commands whose new answers are pointed out, and of the characters that name each.
 const MAX_NEWS: usize = 3;
 const MAX_NEWS_LETTERS: usize = 40;
+/// The height in pixels that must be visible of an item, so that its answer can be read.
+const MIN_VISIBLE_HEIGHT: f64 = 20.0;
 
 /// Draws the cell that the transcript has while no tool is open. Only a window with three columns shows it.
 pub(crate) fn draw_cell(page: &RunPage, send: &Callback<Msg>) -> Html {
@@ -46,20 +49,10 @@ pub(crate) fn draw_cell(page: &RunPage, send: &Callback<Msg>) -> Html {
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let transcript = page.run.commands.transcript();
     let console = &page.screen.field;
-    let draw_news = |key: &ItemKey| {
-        let command = shown::cut(&transcript.find_answer(*key)?.command, MAX_NEWS_LETTERS);
-        let id = item::element_id(*key);
-        Some(
-            html! { <button class="offer" onclick={move |_| scroll_into_view(&id)}>{ "↑ " }{ command }</button> },
-        )
-    };
     html! {
         <div class="console">
             <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={page.run.commands.submissions()}
                 has_examples={field::explains_examples(page)} send={send.clone()} />
-            if !transcript.news.is_empty() {
-                <p class="console-news">{ phrase!("console.news.show").text() }{ for transcript.news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_news) }</p>
-            }
             <p class="usage" id="usage">if !console.input.trim().is_empty() || console.offers.of_history { { line::usage(console) } }</p>
         </div>
     }
@@ -90,6 +83,21 @@ fn Items(ItemsProps { items, news, entered, has_examples, send }: &ItemsProps) -
     let scroll = use_auto_scroll(items.clone());
     let return_to_end = scroll.return_to_end;
     use_effect_with(*entered, move |_| return_to_end.emit(()));
+    let hidden_news = use_state_eq(Vec::new);
+    let find_hidden_news = {
+        let (output, news, hidden_news) = (scroll.node.clone(), news.clone(), hidden_news.setter());
+        Callback::from(move |()| {
+            hidden_news.set(news.iter().copied().filter(|key| is_scrolled_out(&output, *key)).collect())
+        })
+    };
+    let onscroll = {
+        let (on_scroll, find_hidden_news) = (scroll.onscroll, find_hidden_news.clone());
+        move |event| {
+            on_scroll.emit(event);
+            find_hidden_news.emit(());
+        }
+    };
+    use_effect(move || find_hidden_news.emit(()));
     let tab_stop = items.iter().rposition(|item| item.moment.is_some());
     let newest = items
         .iter()
@@ -104,11 +112,39 @@ fn Items(ItemsProps { items, news, entered, has_examples, send }: &ItemsProps) -
         html! { <ItemView key={item::element_id(item.key)} item={item.clone()} {place} send={send.clone()} /> }
     };
     html! {
-        <div class="output" role="group" aria-label={phrase!("rail.commands").text()} tabindex="0" ref={scroll.node} onscroll={scroll.onscroll}>
-            if *has_examples { { field::explain_examples(send) } }
-            // The announcer reads the answers, also while this tool is closed.
-            <div role="log" aria-live="off" onkeydown={move_focus_with_arrows(".output .go-back")}>{ for items.iter().enumerate().map(draw_item) }</div>
-        </div>
+        <>
+            <div class="output" role="group" aria-label={phrase!("rail.commands").text()} tabindex="0" ref={scroll.node} {onscroll}>
+                if *has_examples { { field::explain_examples(send) } }
+                // The announcer reads the answers, also while this tool is closed.
+                <div role="log" aria-live="off" onkeydown={move_focus_with_arrows(".output .go-back")}>{ for items.iter().enumerate().map(draw_item) }</div>
+            </div>
+            if !hidden_news.is_empty() { { draw_news(items, &hidden_news) } }
+        </>
+    }
+}
+
+/// Returns whether the end of an item, where its answer is, lies above the visible part of the transcript.
+fn is_scrolled_out(output: &NodeRef, key: ItemKey) -> bool {
+    let Some(output) = output.cast::<Element>() else { return false };
+    let item = output.query_selector(&format!("#{}", item::element_id(key))).ok().flatten();
+    item.is_some_and(|item| {
+        item.get_bounding_client_rect().bottom()
+            < output.get_bounding_client_rect().top() + MIN_VISIBLE_HEIGHT
+    })
+}
+
+/// Draws the buttons that lead to older commands with new answers.
+fn draw_news(items: &[Rc<Item>], news: &[ItemKey]) -> Html {
+    let draw_button = |key: &ItemKey| {
+        let answer = items.iter().find(|item| item.key == *key)?.answer()?;
+        let command = shown::cut(&answer.command, MAX_NEWS_LETTERS);
+        let id = item::element_id(*key);
+        Some(
+            html! { <button class="offer" onclick={move |_| scroll_into_view(&id)}>{ "↑ " }{ command }</button> },
+        )
+    };
+    html! {
+        <p class="console-news">{ phrase!("console.news.show").text() }{ for news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_button) }</p>
     }
 }
 

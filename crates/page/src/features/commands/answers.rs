@@ -183,6 +183,11 @@ pub(super) fn of_command(page: &RunPage, command: &Listed) -> Answer {
         answer.command = text.unwrap_or_default();
         answer.fault = Some(*fault);
     }
+    // The field gives this reason, until its text is edited.
+    if command.is_newest && page.run.commands.mistake.as_ref().is_some_and(|it| it.reason == answer.detail) {
+        answer.result = phrase!("result.not_done").to_string();
+        answer.detail.clear();
+    }
     if answer.has_failed && is_sent_again(page.run, command) {
         answer.offer = None;
     }

@@ -6,7 +6,7 @@ use crate::features::commands::action::{Command, QueueAction, UserAction};
 use crate::features::commands::console::command::{self, Entrance, Failure};
 use crate::features::commands::console::edit::Edit;
 use crate::features::commands::console::editing;
-use crate::features::commands::console::line::LineContent;
+use crate::features::commands::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::features::commands::console::pasting;
 use crate::features::commands::skip;
 use crate::features::commands::state::{Commands, Mistake};
@@ -223,6 +223,13 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
     cx.effects.push(Effect::FillLine);
     let is_refused_line = run.commands.mistake.is_some() && !cx.screen.field.input.contains('\n');
     cx.effects.extend(is_refused_line.then_some(Effect::SelectLine));
+    // The next line replaces both this one and its mistake, so *Commands* has to keep them.
+    if let Some(mistake) = run.commands.mistake.clone().filter(|_| cx.screen.field.input == text.trim_end())
+        && is_refused_line
+    {
+        let reply = CommandReply::Mistake(None, mistake.reason);
+        run.commands.list_command(&run.timeline, Unrecorded::of_text(Author::Typed, text.trim(), reply));
+    }
     // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
     // command does.
     let covers_ring = cx.surface.is_small && cx.screen.tool() != Some(Tool::Commands);

@@ -45,6 +45,7 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
         latest_expiry: facts::recent_expiries(&run.timeline.frame().cluster)
             .next_back()
             .map(|expiry| expiry.event),
+        has_mistake: run.commands.mistake.is_some(),
         has_paper_words: has_paper_words(),
         is_story: notes::are_told(&cx.page(run, role)),
     };

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::features::commands::console::issued::{Listed, Listing};
-use crate::features::commands::console::line::LineContent;
+use crate::features::commands::console::issued::{Listed, Listing, Source};
+use crate::features::commands::console::line::{CommandReply, LineContent};
 use crate::features::commands::state::Commands;
 use crate::features::commands::transcript::state::{Answer, Content, Item, ItemKey};
 use crate::model::context::Context;
@@ -36,6 +36,7 @@ pub(super) fn report_changes(
         before[..newest_answered.unwrap_or(0)].iter().map(|it| it.key).collect();
     let listing = Listing::of(timeline.player(), &commands.output, timeline.now());
     let lines: BTreeMap<ItemKey, Listed> = listing.list().map(|line| (line.key, line)).collect();
+    let has_mistake = commands.mistake.is_some();
     let transcript = &mut commands.transcript;
     let mut news = Vec::new();
     for item in transcript.items.iter() {
@@ -54,6 +55,12 @@ pub(super) fn report_changes(
         let Some(answer) = item.answer().filter(|_| command.has_answer()) else { continue };
         if is_new {
             transcript.news.clear();
+        }
+        // The field has reported a mistake already.
+        if matches!(&command.source, Source::Unrecorded(it) if matches!(it.reply, CommandReply::Mistake(..)))
+            && (has_mistake || !is_new)
+        {
+            continue;
         }
         let has_new_outcome = !answer.result.is_empty() && old.is_some_and(|old| old.result != answer.result);
         // An answer that comes in its turn is in sight anyway. A watch has had its turn.

@@ -48,6 +48,8 @@ pub struct Outline {
     pub won_elections: usize,
     /// The event in which keys last expired; `None` if none has.
     pub latest_expiry: Option<u64>,
+    /// Whether the field shows a mistake.
+    pub has_mistake: bool,
     pub has_paper_words: bool,
     pub is_story: bool,
 }
