@@ -209,7 +209,12 @@ fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
         return Card::new(title, text, status).with_line(Line::Status);
     }
     let status = match Reply::of(call) {
-        Reply::Awaited => phrase!("card.read.waits", s = call.asked),
+        Reply::Awaited if can_serve(now, client, call) => phrase!("card.read.waits", s = call.asked),
+        // The text says how a server answers, and this one won't.
+        Reply::Awaited => {
+            return Card::new(title, text, phrase!("card.read.waits", s = call.asked))
+                .with_line(Line::Nothing);
+        }
         Reply::Answered(..) => match mode == Some(Reads::Index) && !took_entry {
             true => phrase!("card.read.checked", s = answerer),
             false => phrase!("card.read.answered", s = answerer),
@@ -220,6 +225,19 @@ fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
         }
     };
     Card::new(title, text, status)
+}
+
+/// Returns whether the server that has been asked is able to answer a read, and the client can talk with it.
+fn can_serve(now: &Situation, client: ClientId, call: &Call) -> bool {
+    let (server, network) = (call.asked, &now.cluster.network);
+    let has_leader = match call.operation.how {
+        ReadMode::Follower => now.scene.working_leader().is_some_and(|it| now.cluster.can_talk(it, server)),
+        ReadMode::AsSet | ReadMode::Local => now.scene.working_leader() == Some(server),
+    };
+    now.cluster.machines.get(&server).is_some_and(|machine| machine.is_responsive())
+        && !network.is_cut(client.into(), server.into())
+        && !network.is_cut(server.into(), client.into())
+        && (has_leader || call.is_local_read())
 }
 
 /// Returns the value of a write of the kind that the Write button makes; `None` for any other write.

@@ -65,8 +65,18 @@ impl RunComparison {
     /// Names the latest action. At the last stop, also says what holds the clusters back, and where *Next* leads. Returns
     /// `None` outside a "what if".
     pub fn describe_what_if(&self) -> Option<String> {
-        let line = self.what_if.as_ref()?.actions.last()?.lines.iter().flatten().next()?;
-        let mut sentences = vec![phrase!("compare.what_if", line = abridge_to(line, MAX_SHOWN_LETTERS))];
+        let action = self.what_if.as_ref()?.actions.last()?;
+        let mut lines = action.lines.iter().filter_map(|lines| lines.first());
+        let line = lines.next()?;
+        // Each run sends a request to its own leader.
+        let mut sentences = vec![match lines.next().filter(|other| *other != line) {
+            Some(other) => phrase!(
+                "compare.what_if.each",
+                line = abridge_to(line, MAX_SHOWN_LETTERS),
+                other = abridge_to(other, MAX_SHOWN_LETTERS)
+            ),
+            None => phrase!("compare.what_if", line = abridge_to(line, MAX_SHOWN_LETTERS)),
+        }];
         if self.at >= self.end {
             let clusters = self.players.each_ref().map(|player| &player.checked().cluster);
             if clusters.iter().flat_map(|it| it.network.in_flight.values()).any(|flight| flight.held) {

@@ -295,6 +295,7 @@ fn a_request_goes_to_each_runs_own_leader_and_a_message_is_dropped_in_its_own_ru
     let requests = list_last_statements(&model);
     for (request, leader) in requests.iter().zip(list_leaders(&model)) {
         assert!(request.contains(&leader.unwrap().to_string()), "{request}");
+        assert!(shown(&model).describe_what_if().unwrap().contains(request.as_str()), "{request}");
     }
 
     let mut model = open_script("cluster 3\nset timers=off\ntimeout S1\nnote \"a\"\nrun 1ms\nkill S3");

@@ -149,3 +149,18 @@ fn the_way_back_says_where_it_leads() {
     }
     assert_eq!(heading::of(&model.page()), None);
 }
+
+#[test]
+fn a_read_is_explained_only_if_its_server_can_answer() {
+    for (fault, read, is_explained) in [
+        ("kill S3", "GET x @S2 local", true),
+        ("kill S2", "GET x @S2 local", false),
+        ("kill S3", "GET x", true),
+        ("kill S2 S3", "GET x", false),
+    ] {
+        let mut model = super::commands::paused_cluster(3, true);
+        [fault, read, "run 5ms"].iter().for_each(|line| super::stage::enter(&mut model, line));
+        let card = crate::features::guide::advise(&model.run_page()).unwrap().1.unwrap();
+        assert_eq!(card.line().is_some(), is_explained, "{fault}; {read}: {card:?}");
+    }
+}
