@@ -312,6 +312,7 @@ fn a_repeat_and_its_original_show_their_commands_before_a_later_entry() {
             LogTable::of(&cluster, Room { letters, has_terms: true, purpose: Purpose::Explanation, ..ROOM });
         let lines = table.list_entries(2, letters, None).lines;
         assert_eq!(Vec::from_iter(lines.iter().map(|line| line.index.0)), [2, 3], "{letters}");
+        assert_eq!(lines[1].remark, "(repeats 2)");
     }
 }
 

@@ -17,7 +17,7 @@ pub enum Effect {
 /// Why a write changed nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoChange {
-    /// `NX` didn't hold.
+    /// `NX` didn't hold, or a `CAS` expected nil.
     KeyExists,
     /// `XX` didn't hold, or `EXPIRE` found no key.
     KeyMissing,
@@ -65,6 +65,7 @@ fn describe_refusal(command: &Command) -> Option<(Response, NoChange)> {
         Command::SetIf { exists: true, .. } => (Response::Nil, NoChange::KeyMissing),
         Command::SetIfValue { comparison, .. } => (Response::Nil, describe_mismatch(comparison)),
         Command::DelEx { comparison, .. } => (zero, describe_mismatch(comparison)),
+        Command::Cas { expected: None, .. } => (Response::No, NoChange::KeyExists),
         Command::Cas { .. } => (Response::No, NoChange::OtherValue),
         Command::GetDel { .. } => (Response::Nil, NoChange::NothingToDelete),
         Command::Del { .. } | Command::HDel { .. } | Command::SDel { .. } => {

@@ -84,14 +84,15 @@ proptest! {
 fn the_answer_gives_the_reason_and_names_no_value() {
     for (line, expected) in [
         ("SET lock w2 NX", "Nothing changed. The key already existed. The attempt is still entry 4."),
+        ("CAS lock nil w2", "Nothing changed. The key already existed. The attempt is still entry 4."),
         ("SET other w2 XX", "Nothing changed. There was no such key. The attempt is still entry 4."),
         (
             "CAS lock w3 w2",
-            "Nothing changed. The key didn't have the expected value. The attempt is still entry 4.",
+            "Nothing changed. The key was missing, or had another value. The attempt is still entry 4.",
         ),
         (
             "DELEX lock IFEQ w2",
-            "Nothing changed. The key didn't have the expected value. The attempt is still entry 4.",
+            "Nothing changed. The key was missing, or had another value. The attempt is still entry 4.",
         ),
         (
             "SET lock w2 IFNE w1",

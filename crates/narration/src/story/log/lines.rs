@@ -11,7 +11,7 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use super::{Builder, Face, Label, LogGroup, LogTable, Purpose, labels, log, name_repeat, past};
+use super::{Builder, Face, Label, LogGroup, LogTable, Purpose, labels, log, past};
 use crate::facts::lost_entries;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Term};
@@ -275,7 +275,8 @@ impl Builder<'_> {
                 lines.push(EntryLine { remark, ..line });
             } else {
                 let repeat = self.repeats.iter().find(|it| (it.index, it.term) == (index, entry.term));
-                lines.push(EntryLine { remark: repeat.map(name_repeat).unwrap_or_default(), ..line });
+                let remark = repeat.map(|it| phrase!("log.line.repeats", original = it.original).to_string());
+                lines.push(EntryLine { remark: remark.unwrap_or_default(), ..line });
             }
         }
         lines

@@ -12,7 +12,6 @@ use crate::recording::Player;
 use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::sim::statement::{Refused, Setup};
 use crate::timeline::playback::Pause;
-use crate::words::language::phrase;
 use std::rc::Rc;
 
 /// Opens a run, paused at its playhead.
@@ -32,8 +31,6 @@ pub(crate) fn open_saved_run(
     run.timeline.restore(*now, *end);
     run.commands.restore_queue(saved_run::restore_queue(&saved.open));
     run.branches.succeed(saved_run::restore_branches(saved));
-    let console = phrase!("open.continues", n = run.timeline.player().recording().acts.len()).to_string();
-    run.print(LineContent::Remark(console));
     run.warnings.verify(&run.timeline, &mut run.commands, &mut cx.screen.notice);
     if let Some(text) = unsent::describe(saved) {
         run.print(LineContent::Remark(text.clone()));

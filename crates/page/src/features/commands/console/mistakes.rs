@@ -4,12 +4,13 @@ use crate::features::commands::console::command;
 use crate::features::commands::state::Mistake;
 use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
+use crate::script::problem::Problem;
 use crate::script::settings::SettingInfo;
 use crate::script::statements::StatementInfo;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
-use crate::store::{Command, Comparison, Kind, text};
+use crate::store::{Command, CommandProblem, Comparison, Kind, text};
 use crate::words::language::phrase;
 
 /// A corrected line, and the reason for the correction.
@@ -28,6 +29,9 @@ fn offer_correction(cluster: &Cluster, line: &str, error: &Error, reason: &str) 
     let corrections = match first.to_lowercase().as_str() {
         _ if matches!(error.cause, Cause::MissingOption { .. }) => [None, None, None],
         _ if error.cause == Cause::UnquotedNil => [deletion(line, error, reason), None, None],
+        _ if matches!(*error.problem, Problem::Command(CommandProblem::NotADuration { .. })) => {
+            [with_seconds(line, error), None, None]
+        }
         // A mistyped setting is no write.
         "set" if first != "SET" && (is_setting || script::resembles_setting(key).is_some()) => {
             [misspelt(line, error, reason), setting_without_sign(rest), None]
@@ -142,6 +146,13 @@ fn deletion(line: &str, error: &Error, reason: &str) -> Option<Correction> {
     let Command::Cas { key, expected: Some(old), .. } = operation.command else { return None };
     operation.command = Command::DelEx { key, comparison: Comparison::Equal(old) };
     Some((Statement::Ask { client, operation }.to_string(), reason.into()))
+}
+
+/// Corrects `TTL 30` to `TTL 30s`. Redis counts in seconds.
+fn with_seconds(line: &str, error: &Error) -> Option<Correction> {
+    let end = error.column - 1 + error.length;
+    let corrected = line.chars().take(end).chain(['s']).chain(line.chars().skip(end)).collect();
+    error.quote_word(line).parse::<u64>().is_ok().then(|| (corrected, phrase!("mistake.unit").to_string()))
 }
 
 /// Corrects `crash all` and `start all`, by naming the servers that are up or down.
@@ -341,6 +352,8 @@ mod tests {
             ("loss = 10%", Some("set loss=10%")),
             ("set latancy=20ms", Some("set latency=20ms")),
             ("SET code 42 TTL soon", None),
+            ("SET lock b NX TTL 30", Some("SET lock b NX TTL 30s")),
+            ("SET lock b TTL 30 NX", Some("SET lock b TTL 30s NX")),
             ("set loss=abc", None),
             ("kill S9", None),
             ("random-faults every=5", None),

@@ -259,10 +259,9 @@ fn describe_command(page: &RunPage, command: &Listed) -> Content {
     Content::Command(Box::new(answer))
 }
 
-/// Says what a press did; `None` for a request, which is shown like a typed one.
+/// Says what a press did; `None` for a statement that is shown like a typed one, as a request is.
 fn describe_press(statement: &Statement) -> Option<Phrase> {
     Some(match *statement {
-        Statement::Ask { .. } => return None,
         Statement::Kill(id) if id != ServerId::LEADER => phrase!("console.you.kill", s = id),
         Statement::Start(id) => phrase!("console.you.start", s = id),
         Statement::Pause(id) if id != ServerId::LEADER => phrase!("console.you.pause", s = id),
@@ -283,7 +282,8 @@ fn describe_press(statement: &Statement) -> Option<Phrase> {
         Statement::Load { client, load: Some(_) } => phrase!("console.you.load", c = client),
         Statement::Load { client, load: None } => phrase!("console.you.load.off", c = client),
         Statement::Set(_) | Statement::Link(..) => phrase!("console.you.set"),
-        _ => phrase!("console.you.other"),
+        Statement::Drop(_) => phrase!("console.you.drop"),
+        _ => return None,
     })
 }
 
