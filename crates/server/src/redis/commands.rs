@@ -9,7 +9,7 @@ use crate::store::{Bytes, Command, Limits, Response, text};
 use crate::store_errors;
 
 /// The names of all commands, those that the connection answers included.
-const KNOWN: &str = "APPEND AUTH CLIENT CONFIG DBSIZE DECR DECRBY DEL DELEX DISCARD ECHO EXEC EXISTS EXPIRE GET GETDEL GETSET HDEL \
+const KNOWN: &str = "APPEND AUTH CLIENT CONFIG DBSIZE DECR DECRBY DEL DELEX DELIFEQ DISCARD ECHO EXEC EXISTS EXPIRE GET GETDEL GETSET HDEL \
     HEXISTS HGET HGETALL HISTORY HKEYS HLEN HMGET HMSET HSET HVALS INCR INCRBY KEYS MGET MSET MULTI PERSIST PEXPIRE PING \
     PSETEX PTTL SADD SCAN SCARD SELECT SET SETEX SETNX SISMEMBER SMEMBERS SMISMEMBER SREM STRLEN TTL TYPE UNLINK";
 
@@ -84,8 +84,9 @@ pub fn describe_unknown(name: &str) -> String {
             "Raftarium runs no scripts. Extend a lock with SET key id IFEQ id PX 10000, and release it with \
              DELEX key IFEQ id"
         }
+        "CAD" | "UNLOCK" => "release a lock with DELEX key IFEQ id",
         "WATCH" | "UNWATCH" => {
-            "Raftarium has no optimistic transactions; use SET with NX or IFEQ, or CAS over HTTP"
+            "Raftarium has no optimistic transactions; use SET with NX or IFEQ, DELEX with IFEQ, or CAS over HTTP"
         }
         _ => "Raftarium has only the commands in docs/clients.md",
     };
@@ -126,6 +127,7 @@ fn rewrite(name: &str, all: &[&[u8]]) -> Result<Option<(Lines, ReplyShape)>, Str
         ("DECRBY", [key, by]) => {
             one("INCR", &[key, (-i128::from(integer(by)?)).to_string().as_bytes()], ReplyShape::First)
         }
+        ("DELIFEQ", [key, value]) => one("DELEX", &[key, b"IFEQ", value], ReplyShape::First),
         ("UNLINK", [_, ..]) => one("DEL", all, ReplyShape::First),
         ("EXPIRE" | "PEXPIRE", [key, time]) if integer(time)? <= 0 => one("DEL", &[key], ReplyShape::First),
         ("EXPIRE" | "PEXPIRE", [key, time]) => {
@@ -287,6 +289,14 @@ fn plain(response: Response) -> Reply {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn valkeys_way_to_release_a_lock_is_ours() {
+        let commands = |name, arguments: &[&str]| {
+            translate(name, &Vec::from_iter(arguments.iter().map(|&word| word.into()))).unwrap().commands
+        };
+        assert_eq!(commands("DELIFEQ", &["lock", "me"]), commands("DELEX", &["lock", "IFEQ", "me"]));
+    }
 
     #[test]
     fn no_error_speaks_of_another_command_than_the_one_that_was_sent() {

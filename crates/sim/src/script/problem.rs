@@ -74,6 +74,12 @@ pub enum Problem {
         word: String,
         closest: &'static str,
     },
+    /// The word is a command with which other stores release a lock. `key` and `owner` are printed as arguments.
+    ForeignLock {
+        word: String,
+        key: String,
+        owner: String,
+    },
     /// The value of a `SET` has spaces. `corrected` is its key and its value in quotes.
     UnquotedValue {
         word: String,
@@ -149,6 +155,12 @@ impl Problem {
             Self::UnsupportedCommand { word, closest } => {
                 phrase!("message.store_has", word = word, usage = *closest)
             }
+            Self::ForeignLock { word, key, owner } => phrase!(
+                "mistake.foreign_lock",
+                word = word,
+                release = format!("DELEX {key} IFEQ {owner}"),
+                renew = format!("SET {key} {owner} IFEQ {owner} TTL 30s")
+            ),
             Self::UnquotedValue { word, corrected } => {
                 phrase!("message.set_ends", word = word, usage = corrected)
             }

@@ -176,6 +176,7 @@ fn supported_redis_commands_are_translated() {
     check("SET k v IFEQ w KEEPTTL", "SET k v KEEPTTL IFEQ w");
     check("SET k v EX 1 GET IFNE w", "MULTI GET k; SET k v TTL 1s IFNE w EXEC");
     check("DELEX k", "DEL k");
+    check("DELIFEQ k me", "DELEX k IFEQ me");
     check("SETNX k v", "CAS k nil v");
     check("SETNX k nil", "CAS k nil \"nil\"");
     check("MULTI SETNX k v; INCR n EXEC", "MULTI UNGUARDED CAS k nil v; INCR n EXEC");

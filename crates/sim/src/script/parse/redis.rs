@@ -25,6 +25,8 @@ enum Translation {
     Special,
     /// Unsupported; holds the closest command.
     Unsupported(&'static str),
+    /// Unsupported, and mostly used to release or renew a lock.
+    ForLocks,
 }
 
 const COMMANDS: &[(&str, Translation)] = &[
@@ -50,6 +52,13 @@ const COMMANDS: &[(&str, Translation)] = &[
     ("psetex", Translation::Special),
     ("getset", Translation::Special),
     ("scan", Translation::Special),
+    ("delifeq", Translation::Special),
+    ("eval", Translation::ForLocks),
+    ("evalsha", Translation::ForLocks),
+    ("fcall", Translation::ForLocks),
+    ("script", Translation::ForLocks),
+    ("cad", Translation::ForLocks),
+    ("unlock", Translation::ForLocks),
     ("hexists", Translation::Unsupported("HGET key field")),
     ("hvals", Translation::Unsupported("HGETALL key")),
     ("hsetnx", Translation::Unsupported("HSET key field:value")),
@@ -103,8 +112,22 @@ pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
         Translation::Unsupported(near) => {
             Err(first.error(Problem::UnsupportedCommand { word: first.name(), closest: near }))
         }
+        Translation::ForLocks => Err(first.error(describe_locks(first, rest))),
         Translation::Special => return translate_special(first, rest),
     })
+}
+
+/// Names the store's commands for locks. They have the key and the owner of `EVAL script 1 key owner` or `CAD key owner`.
+fn describe_locks(first: &Word, rest: &[Word]) -> Problem {
+    let arguments = match rest {
+        [_, count, key, owner, ..] if count.is("1") => Some([key, owner]),
+        [key, owner] if first.is("cad") || first.is("unlock") => Some([key, owner]),
+        _ => None,
+    };
+    let printed = arguments.map(|words| words.map(|word| text::argument(&word.value())));
+    let are_short = |words: &[String; 2]| words.concat().chars().count() <= MAX_OFFER_LETTERS / 4;
+    let [key, owner] = printed.filter(are_short).unwrap_or_else(|| ["lock".into(), "me".into()]);
+    Problem::ForeignLock { word: first.name(), key, owner }
 }
 
 /// Wraps several commands in a `MULTI`.
@@ -130,6 +153,7 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
             return translate_special(&typed("getset"), &rest[..2]);
         }
         ("set", [key, value, options @ ..]) if !options.is_empty() => return set(first, key, value, options),
+        ("delifeq", [key, value]) => vec![typed("DELEX"), key.clone(), typed("IFEQ"), value.clone()],
         ("setnx", [key, value]) => vec![typed("CAS"), key.clone(), typed("nil"), value.clone()],
         ("setex" | "psetex", [key, time, value]) => {
             let unit = if name == "setex" { "s" } else { "ms" };
@@ -158,6 +182,7 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
         ("set", _) => return None,
         _ => {
             let usage = match name.as_str() {
+                "delifeq" => "DELIFEQ key value",
                 "setnx" => "SETNX key value",
                 "setex" | "psetex" => "SETEX key 10 value",
                 "getset" => "GETSET key value",
