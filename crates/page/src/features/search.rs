@@ -10,6 +10,7 @@ mod places;
 mod schedule;
 pub mod starting_points;
 pub mod state;
+mod typed_line;
 
 use std::rc::Rc;
 
@@ -23,7 +24,7 @@ use crate::features::search::state::Palette;
 use crate::model::action::{Action, PageAction, ToolAction};
 use crate::model::msg::Effect;
 use crate::model::page::Page;
-use crate::model::screen::{Dialog, Screen};
+use crate::model::screen::Dialog;
 
 const MAX_RESULTS: usize = 60;
 
@@ -31,16 +32,21 @@ impl Palette {
     /// Creates a palette with the actions that the page offers now.
     pub fn of(page: &Page, query: &str) -> Palette {
         let mut palette = Palette { all: items::all(page), ..Palette::default() };
-        palette.set_query(query.into());
+        palette.set_query(query.into(), typed_line::item(page, query));
         palette
     }
 
-    fn set_query(&mut self, query: String) {
+    /// Lists the matches of a query. `command` is the item that runs the query itself, if there is one.
+    fn set_query(&mut self, query: String, command: Option<Item>) {
         let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
-        if fitting.is_empty() && places::items(&query).is_empty() {
+        if fitting.is_empty() && command.is_none() && places::items(&query).is_empty() {
             fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
             // A query that matches only in part is probably a question, so list the glossary's entries first.
             fitting.sort_by_key(|item| !matches!(item.does, Action::Page(PageAction::Define(_))));
+        }
+        if let Some(command) = &command {
+            let is_second = fitting.first().is_some_and(|best| typed_line::yields_to(best, &query));
+            fitting.insert(usize::from(is_second), command);
         }
         let places = places::items(&query).into_iter();
         self.shown = places.chain(fitting.into_iter().cloned()).take(MAX_RESULTS).collect();
@@ -72,16 +78,23 @@ pub struct ChosenAction {
 }
 
 /// Applies input to the palette. Returns the chosen action, if there is one.
-pub(crate) fn apply_input(screen: &mut Screen, change: PaletteAction) -> Option<ChosenAction> {
-    let palette = &mut screen.palette;
+pub(crate) fn apply_input(
+    activity: &Activity,
+    cx: &mut Context,
+    change: PaletteAction,
+) -> Option<ChosenAction> {
     match change {
-        PaletteAction::Query(query) => Rc::make_mut(palette).set_query(query),
-        PaletteAction::Choose(direction) => Rc::make_mut(palette).choose(direction),
+        PaletteAction::Query(query) => {
+            let command = typed_line::item(&cx.page_of(activity), &query);
+            Rc::make_mut(&mut cx.screen.palette).set_query(query, command);
+        }
+        PaletteAction::Choose(direction) => Rc::make_mut(&mut cx.screen.palette).choose(direction),
         PaletteAction::Take(index) => {
+            let palette = &cx.screen.palette;
             let index = index.unwrap_or(palette.chosen);
             let item = palette.shown.get(index).cloned()?;
             if !matches!(item.does, Action::Palette(_)) {
-                screen.dialog = None;
+                cx.screen.dialog = None;
             }
             // Move the focus into a panel that was opened from the keyboard.
             let focus = match item.does {

@@ -330,7 +330,8 @@ pub(super) fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) 
 
 /// Applies input to the palette and then runs the chosen action, if any.
 fn update_palette(model: &mut Model, action: PaletteAction) {
-    if let Some(ChosenAction { msg, focus }) = palette::apply_input(&mut model.place.screen, action) {
+    let chosen = model.with_activity(|activity, cx| palette::apply_input(activity, cx, action));
+    if let Some(ChosenAction { msg, focus }) = chosen {
         act(model, msg);
         model.effects.extend(focus);
     }

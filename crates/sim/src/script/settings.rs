@@ -96,12 +96,7 @@ pub const SETTINGS: &[SettingInfo] = {
             Percent(Share(500_000), Setting::ClockDrift),
             "How far each clock may run fast or slow; leases allow for it.",
         ),
-        row(
-            "timers",
-            "on",
-            Switch(Setting::Timers),
-            "With off, no timer of a server or client fires by itself.",
-        ),
+        row("timers", "on", Switch(Setting::Timers), "The timers of servers and clients fire by themselves."),
         row("prevote", "off", Switch(Setting::Prevote), "Ask before an election whether it could be won."),
         row(
             "stickiness",

@@ -70,6 +70,13 @@ pub(crate) fn matching_some_words<'a, T>(
     fitting.into_iter().map(|(_, one)| one).collect()
 }
 
+/// Returns whether each word of a query, or its synonym, begins a word of a name.
+pub(super) fn is_named_by(typed: &str, name: &str) -> bool {
+    let begins_word: WordScorer =
+        |word, name, hint| word_score(word, name, hint).filter(|it| *it >= WORD_START_SCORE);
+    score(typed, (name, ""), begins_word).is_some()
+}
+
 /// Scores one query word against a name and a hint.
 type WordScorer = fn(&str, &str, &str) -> Option<u32>;
 

@@ -304,7 +304,12 @@ fn settings() -> Vec<Item> {
         if offers.len() > 1 {
             for value in offers {
                 let text = format!("set {}={value}", info.name);
-                let hint = starting_points::with_technical_names(&text, info.describe());
+                // A switch's description says what it does when it is on.
+                let description = match value {
+                    "off" => phrase!("palette.setting.off", what = info.describe()).to_string(),
+                    _ => info.describe().into(),
+                };
+                let hint = starting_points::with_technical_names(&text, &description);
                 items.push(Item::new(
                     phrase!("message.group_settings").text(),
                     text.clone(),

@@ -90,7 +90,7 @@ fn focus_moves_to_the_opened_panel() {
 #[test]
 fn palette_drafts_statements_and_shows_help() {
     let (mut model, _) = with_a_leader();
-    run_first_match(&mut model, "partition S1 S2");
+    run_first_match(&mut model, "partition S1 S2 |");
     assert_eq!((model.place.screen.field.input.as_str(), model.place.screen.tool()), ("partition ", None));
     assert!(model.effects.contains(&Effect::FocusCommand));
     run_first_match(&mut model, "help on transfer");
@@ -318,4 +318,26 @@ fn the_tools_for_teaching_are_found_by_their_names() {
         assert_eq!(model.place.screen.library_tab(), Some(library_tab), "{typed}");
     }
     assert!(model.place.screen.shows_homework_form && model.visitor.marking.results().is_none());
+}
+
+#[test]
+fn a_valid_command_can_be_run() {
+    let (mut model, _) = with_a_leader();
+    for line in
+        ["SET name Ada", "GET name", "get name", "SET w 1", "run 1s", "partition S1 S2", "etcdctl put a 1"]
+    {
+        assert_eq!(open(&mut model, line)[0], format!("Run the command {line}"));
+    }
+    for query in ["SET name", "kill S9", "why five servers", "# why"] {
+        assert!(!open(&mut model, query).iter().any(|name| name.starts_with("Run the command")), "{query}");
+    }
+    run_first_match(&mut model, "SET name Ada");
+    assert!(statements(&model).last().unwrap().starts_with("SET name Ada"));
+}
+
+#[test]
+fn switching_a_setting_off_is_not_described_like_switching_it_on() {
+    let (mut model, _) = with_a_leader();
+    open(&mut model, "set checkquorum=off");
+    assert!(model.place.screen.palette.shown()[0].hint.contains("Switches this off: A leader"));
 }
