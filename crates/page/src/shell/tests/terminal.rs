@@ -225,3 +225,62 @@ fn a_phone_uncovers_the_ring_for_a_command() {
     update(&mut model, ToolAction::Close);
     assert!(model.effects.contains(&Effect::LeaveLine));
 }
+
+#[test]
+fn an_election_stands_after_the_crash_and_before_the_answers_of_the_new_leader() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["c2: INCR n", "kill S1", "timeout S2", "GET a", "GET b"]);
+    update(&mut model, TimeAction::PlayOrPause);
+    watch(&mut model, 40);
+    let expected = [
+        "c2: INCR n Answered further down.",
+        "kill S1 Done.",
+        "timeout S2 Done.",
+        "S2 was elected leader of term 2.",
+        "GET a No such key. at S2",
+        "GET b No such key. at S2",
+        "c2: INCR n Result: 1. Saved. #3 at S2",
+    ];
+    assert_eq!(items(&model), expected);
+}
+
+#[test]
+fn an_expiry_names_its_value_and_stands_between_the_answers_before_and_after_it() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["set client-timeout=10s", "SET lock a NX EX 2", "", "kill S3 S4 S5"]);
+    enter_all(&mut model, &["SET lock early NX", "run 3s", "SET lock b NX EX 2", "run 1s"]);
+    enter_all(&mut model, &["start S3 S4 S5", "run 600ms"]);
+    let items = items(&model);
+    let places = ["start S3", "SET lock early NX Nothing", "lock = a has expired.", "SET lock b NX EX 2 OK."]
+        .map(|start| items.iter().position(|item| item.starts_with(start)));
+    assert!(places[0].is_some() && places.is_sorted(), "{items:?}");
+}
+
+#[test]
+fn a_line_that_was_not_run_stays_listed_after_the_next() {
+    let mut model = five_servers();
+    enter(&mut model, "member remove S1");
+    assert_eq!(items(&model), ["member remove S1 Not done."]);
+    enter(&mut model, "kill S2");
+    assert_eq!(
+        items(&model),
+        ["member remove S1 Not done: Here, that statement is called `remove`.", "kill S2 Done."]
+    );
+}
+
+#[test]
+fn other_ways_to_release_a_lock_lead_to_ours() {
+    let lua = "if redis.call('get',KEYS[1])==ARGV[1] then return redis.call('del',KEYS[1]) end";
+    for line in [
+        format!("EVAL \"{lua}\" 1 job ada"),
+        format!("redis-cli EVAL '{}' 1 job ada", lua.replace('\'', "\"")),
+        format!("eval '{}' 1 job ada", lua.replace('\'', "\"")),
+        "EVALSHA 4e6d8f 1 job ada".into(),
+        "CAD job ada".into(),
+    ] {
+        let mut model = five_servers();
+        enter(&mut model, &line);
+        let reason = &model.run().commands.mistake().unwrap().reason;
+        assert!(reason.contains("`DELEX job IFEQ ada`"), "{line}: {reason}");
+    }
+}
