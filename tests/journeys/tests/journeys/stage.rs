@@ -40,7 +40,7 @@ fn a_name_is_stored_and_read_back() {
         .await;
         wait_for_data(&page, "All five agree").await;
         assert_eq!(page.count(".data .holders").await, 0);
-        assert_eq!(page.count(".transcript .exchange:has(.typed)").await, 2);
+        assert_eq!(page.count(".transcript .exchange:has(.typed)").await, 3);
     });
 }
 

@@ -232,6 +232,9 @@ fn can_serve(now: &Situation, client: ClientId, call: &Call) -> bool {
     let (server, network) = (call.asked, &now.cluster.network);
     let has_leader = match call.operation.how {
         ReadMode::Follower => now.scene.working_leader().is_some_and(|it| now.cluster.can_talk(it, server)),
+        ReadMode::AsSet if call.read_mode == Reads::Lease => {
+            running_server(now.cluster, server).is_some_and(|it| it.is_leader())
+        }
         ReadMode::AsSet | ReadMode::Local => now.scene.working_leader() == Some(server),
     };
     now.cluster.machines.get(&server).is_some_and(|machine| machine.is_responsive())

@@ -19,13 +19,13 @@ fn summarize(model: &Model) -> Summary {
     scene.record.summarize(scene.range.unwrap_or(TimeRange::up_to(scene.record.until())))
 }
 
+/// Returns the commands where they were entered, without the repetitions of those that were answered further down.
 fn list_commands(model: &Model) -> Vec<&str> {
-    model
-        .run()
-        .commands
-        .transcript()
-        .items
+    let items = &model.run().commands.transcript().items;
+    let is_repeated = |key| matches!(key, ItemKey::Recorded(start) if items.iter().any(|it| it.key == ItemKey::Reference(start)));
+    items
         .iter()
+        .filter(|item| !is_repeated(item.key))
         .filter_map(|item| Some(item.answer()?.command.as_str()))
         .collect()
 }
@@ -44,7 +44,7 @@ fn a_write_that_waits_in_the_page_keeps_its_place_and_its_time() {
     assert_eq!(list_commands(&model), [&lines[..], &["start S1", "run 1s"]].concat());
     let answers = model.run().commands.transcript().items.iter().filter_map(|item| item.answer());
     let times = Vec::from_iter(answers.map(|answer| answer.took.as_str()).filter(|took| !took.is_empty()));
-    assert!(times.len() == 2 && times.iter().all(|took| took.starts_with("10.")), "{times:?}");
+    assert!(times.len() == 1 && times[0].starts_with("10."), "{times:?}");
     let answered = summarize(&model);
     assert_eq!((answered.answered, answered.waiting, answered.outages), (1, 0, 1));
     assert!(answered.slowest() > waiting.slowest() && answered.downtime > Micros::millis(10_000));

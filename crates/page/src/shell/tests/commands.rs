@@ -9,6 +9,7 @@ use super::*;
 use crate::features::branches::state::BranchAction;
 use crate::features::commands::action::{Command, UserAction};
 use crate::features::commands::answers;
+use crate::features::commands::console::issued::Listed;
 use crate::features::commands::transcript::state::Answer;
 use crate::features::events::kind::note_of;
 use crate::features::events::state::EventListAction;
@@ -65,9 +66,10 @@ fn try_typing(model: &mut Model, line: &str) -> bool {
     let first = model.run().commands.output().next_id();
     model.with_run(|run, _, _| run.commands.begin_line(&run.timeline));
     enter(model, line);
-    // A waiting command that is refused while time passes is not this line's fault.
+    // A waiting command that is refused meanwhile is not this line's fault.
     let is_refused = if FAULTS.contains(&line) {
-        !list_errors(model, first).is_empty()
+        let is_new = |it: &Listed| matches!(it.key, ItemKey::Printed(id) if id >= first);
+        model.run().listing().list().any(|it| is_new(&it) && it.text().as_deref() == Some(line))
     } else {
         model.run().commands.refusal().is_some()
     };

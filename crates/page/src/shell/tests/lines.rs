@@ -111,6 +111,7 @@ fn a_command_that_waits_in_the_past_leaves_the_old_branch_its_lines() {
     enter_all(&mut model, &["kill S1", "run 50ms"]);
     let crash = model.run().commands.transcript().items[0].moment.unwrap();
     update(&mut model, SeekAction::GoTo(crash));
+    update(&mut model, SeekAction::Step(Direction::Onward));
     enter(&mut model, "SET x 1");
     assert_eq!(model.run().commands.queue().len(), 1);
     update(&mut model, BranchAction::Open(0));

@@ -237,9 +237,9 @@ fn an_election_stands_after_the_crash_and_before_the_answers_of_the_new_leader()
         "kill S1 Done.",
         "timeout S2 Done.",
         "S2 was elected leader of term 2.",
+        "c2: INCR n Result: 1. Saved. #3 at S2",
         "GET a No such key. at S2",
         "GET b No such key. at S2",
-        "c2: INCR n Result: 1. Saved. #3 at S2",
     ];
     assert_eq!(items(&model), expected);
 }
@@ -251,7 +251,7 @@ fn an_expiry_names_its_value_and_stands_between_the_answers_before_and_after_it(
     enter_all(&mut model, &["SET lock early NX", "run 3s", "SET lock b NX EX 2", "run 1s"]);
     enter_all(&mut model, &["start S3 S4 S5", "run 600ms"]);
     let items = items(&model);
-    let places = ["start S3", "SET lock early NX Nothing", "lock = a has expired.", "SET lock b NX EX 2 OK."]
+    let places = ["SET lock early NX Nothing", "start S3", "lock = a has expired.", "SET lock b NX EX 2 OK."]
         .map(|start| items.iter().position(|item| item.starts_with(start)));
     assert!(places[0].is_some() && places.is_sorted(), "{items:?}");
 }

@@ -160,7 +160,7 @@ fn a_read_is_explained_only_if_its_server_can_answer() {
     ] {
         let mut model = super::commands::paused_cluster(3, true);
         [fault, read, "run 5ms"].iter().for_each(|line| super::stage::enter(&mut model, line));
-        let card = crate::features::guide::advise(&model.run_page()).unwrap().1.unwrap();
+        let card = guide::advise(&model.run_page()).unwrap().1.unwrap();
         assert_eq!(card.line().is_some(), is_explained, "{fault}; {read}: {card:?}");
     }
 }

@@ -136,15 +136,21 @@ fn list_lines(page: &RunPage, playhead: Position) -> Vec<PlacedLine> {
         let before = &events[..events.partition_point(|event| event.at < at)];
         (at, before.last().map_or(EventId(0), |event| event.id), AFTER_ENTRIES)
     };
-    let place = |line: &Listed| {
-        let item = of_line(page, line);
-        let event = item.event.unwrap_or_else(|| find_event_before(&page.run.commands, line));
-        let ran_at = (line.at, event, AFTER_ENTRIES);
-        PlacedLine { item, position: line.queued_at.map_or(ran_at, locate), ran_at }
-    };
     let mut queued = Vec::new();
-    for line in lines.iter().rev().filter(|line| line.queued_at.is_some()) {
-        queued.push((line.rank, place(line)));
+    let mut unqueued = Vec::new();
+    let mut latest_event = EventId(0);
+    for line in lines.iter().rev() {
+        let item = of_line(page, line);
+        latest_event = item.event.unwrap_or(latest_event);
+        // A statement such as `settle` has no event of its own.
+        let event = find_event_before(&page.run.commands, line).unwrap_or(latest_event);
+        let ran_at = (line.at, event, AFTER_ENTRIES);
+        let placed = PlacedLine { item, position: line.queued_at.map_or(ran_at, locate), ran_at };
+        if line.queued_at.is_some() {
+            queued.push((line.rank, placed))
+        } else {
+            unqueued.push((line.rank, placed))
+        }
     }
     let entered = page.run.commands.queue.entered(&page.run.timeline).len();
     for (nth, waiting) in page.run.commands.queue.commands().enumerate().take(MAX_LISTED_WAITING) {
@@ -160,21 +166,20 @@ fn list_lines(page: &RunPage, playhead: Position) -> Vec<PlacedLine> {
     queued.sort_by_key(|(rank, _)| *rank);
     let mut queued = queued.into_iter().peekable();
     let mut merged = Vec::new();
-    for line in lines.iter().rev().filter(|line| line.queued_at.is_none()) {
-        while let Some((_, earlier)) = queued.next_if(|(rank, _)| *rank < line.rank) {
+    for (rank, line) in unqueued {
+        while let Some((_, earlier)) = queued.next_if(|(other, _)| *other < rank) {
             merged.push(earlier);
         }
-        merged.push(place(line));
+        merged.push(line);
     }
     merged.extend(queued.map(|(_, line)| line));
     merged
 }
 
-/// Returns the latest event before a line that has no event of its own.
-fn find_event_before(commands: &Commands, line: &Listed) -> EventId {
-    let entries = commands.output.entries();
-    let entry = entries.iter().find(|entry| ItemKey::Printed(entry.id) == line.key);
-    entry.map_or(EventId(0), |entry| entry.position.event)
+/// Returns the latest event before a line that the console has printed; `None` for a recorded line.
+fn find_event_before(commands: &Commands, line: &Listed) -> Option<EventId> {
+    let ItemKey::Printed(id) = line.key else { return None };
+    Some(commands.output.entries().iter().find(|entry| entry.id == id)?.position.event)
 }
 
 /// Returns the items that count the waiting commands that aren't listed, and the lines of each paste.
