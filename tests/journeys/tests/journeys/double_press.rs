@@ -9,7 +9,12 @@ async fn press_twice(page: &Page, text: &str) {
         "[...document.querySelectorAll('button')].find(it => it.offsetParent && it.innerText.trim().startsWith('{text}'))"
     );
     let [x, y] = page.centre_of(&button).await;
-    for count in [1, 2] {
+    press_at(page, x, [y, y]).await;
+}
+
+/// Makes a double press, whose halves may be at different heights.
+async fn press_at(page: &Page, x: f64, heights: [f64; 2]) {
+    for (count, y) in (1..).zip(heights) {
         for what in ["mousePressed", "mouseReleased"] {
             let event = json!({ "type": what, "x": x, "y": y, "button": "left", "clickCount": count });
             page.devtools("Input.dispatchMouseEvent", event).await;
@@ -31,6 +36,12 @@ fn write_writes_twice_and_split_does_not_heal() {
         page.wait_for_text("Write x = 3").await;
         press_twice(&page, "Split the network").await;
         page.wait_for_text("Heal the network").await;
+        // A press that just misses a button doesn't cancel the next one.
+        let corner =
+            "const b = document.querySelector('.acts .split').getBoundingClientRect(); return [b.x, b.y]";
+        let [x, y] = page.eval::<[f64; 2]>(corner, vec![]).await;
+        press_at(&page, x + 20.0, [y - 3.0, y + 5.0]).await;
+        page.wait_for_text("Split the network").await;
     });
 }
 
