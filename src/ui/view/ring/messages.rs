@@ -332,6 +332,7 @@ fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &R
         "message",
         hue_of(packet),
         form.is_quiet().then_some("quiet"),
+        (props.playing && !mark.held).then_some("passing"),
         (form.shape == Shape::No && props.flights.len() > MAX_BOLD_REFUSALS).then_some("faint"),
         (props.selected == Some(packet.id)).then_some("selected"),
         drag_position.map(|_| "carried")
