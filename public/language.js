@@ -87,7 +87,10 @@ function showNotice(text, lang = 'en') {
   setTimeout(() => {
     notice.textContent = text;
   }); // Screen readers announce only what changes.
-  for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => notice.remove(), { once: true });
+  // A press on the notice removes it only at its end. Otherwise the click would go to the button underneath.
+  notice.addEventListener('click', () => notice.remove());
+  for (const type of ['pointerdown', 'keydown'])
+    addEventListener(type, ({ target }) => target !== notice && notice.remove());
 }
 
 // Takes the first available language of `codes`, and leaves its code and phrases for src/ui/browser/language.rs. Returns
