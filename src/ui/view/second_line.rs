@@ -32,6 +32,8 @@ use crate::words::language::{Slot, phrase};
 
 /// A line with more bytes is set in smaller type where room is short.
 const MAX_LARGE_LENGTH: usize = 108;
+/// The number of buttons that fit beside a wide line.
+const MAX_OFFERS: usize = 3;
 
 /// Draws the line. Screen readers also get the verdict on the cluster's health, which others see in the picture.
 pub(crate) fn view(
@@ -127,22 +129,23 @@ fn offers(page: &RunPage, card: Option<&Card>, invitation: Invitation, send: &Ca
         let label = phrase!("stage.repair_by_entry").text();
         offers.push(button("btn repair-offer", label, Action::Open(OpenAction::RepairByEntry), send));
     }
-    match card {
-        // A card's buttons act on the cluster, which would replace the rest of the run.
-        _ if page.run.timeline.now() < page.run.timeline.latest() => {}
-        Some(card) if invitation.is_shown() && offers.is_empty() => offers.extend([
-            button(
-                if card.is_your_turn { "btn primary" } else { "btn" },
-                phrase!("card.turn.watch").text(),
-                Action::Show(Dialog::Scenarios),
-                send,
-            ),
+    // A card's buttons act on the cluster, which would replace the rest of the run.
+    let Some(card) = card.filter(|_| page.run.timeline.now() >= page.run.timeline.latest()) else {
+        return offers;
+    };
+    let invites = invitation.is_shown() && offers.is_empty();
+    // Whichever came first keeps its place: the invitation, or the buttons of the card that has brought it.
+    if !invites || invitation.is_new() {
+        offers.extend(card.buttons.iter().map(|it| remedy(it, send)));
+    }
+    if invites {
+        let class = if card.is_your_turn { "btn primary" } else { "btn" };
+        offers.extend([
+            button(class, phrase!("card.turn.watch").text(), Action::Show(Dialog::Scenarios), send),
             button("btn", phrase!("card.turn.learn").text(), Action::Lesson(LessonAction::Show), send),
             button("btn", phrase!("card.turn.name").text(), Action::Field(FieldAction::AskName), send),
-        ]),
-        Some(card) if card.is_your_turn => {}
-        Some(card) => offers.extend(card.buttons.iter().map(|it| remedy(it, send))),
-        None => {}
+        ]);
+        offers.truncate(MAX_OFFERS);
     }
     offers
 }

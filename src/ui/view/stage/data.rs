@@ -27,9 +27,11 @@ use crate::ui::view::stage::{
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
-/// The number of characters that a key gets however little room there is, and in the brief form.
+/// The number of characters that a key gets however little room there is, in the table and in the brief form.
 const MIN_KEY_LETTERS: usize = 10;
-const MAX_BRIEF_KEY_LETTERS: usize = 12;
+const MIN_BRIEF_KEY_LETTERS: usize = 12;
+/// The number of characters that a key and its value may take together in the brief form.
+const MAX_BRIEF_PAIR_LETTERS: usize = 24;
 /// The width of a line's padding, of its equals sign, and of the probe for text, in characters.
 const PADDING_LETTERS: usize = 2;
 const EQUALS_LETTERS: usize = 4;
@@ -234,7 +236,9 @@ fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let mut values = Vec::new();
     let mut letters = if quiz { 0 } else { count_letters(&data.verdict) };
     for line in newest.take(MAX_BRIEF_VALUES) {
-        let name = shown::key(&line.key, MAX_BRIEF_KEY_LETTERS, &data.keys());
+        let value_letters = count_letters(line.value.as_ref().unwrap_or(&line.remark));
+        let room = MAX_BRIEF_PAIR_LETTERS.saturating_sub(value_letters).max(MIN_BRIEF_KEY_LETTERS);
+        let name = shown::key(&line.key, room, &data.keys());
         let words = match &line.value {
             Some(value) => format!("{name} = {value}"),
             None => format!("{name} {}", line.remark),
@@ -436,6 +440,16 @@ mod tests {
         let data = Data::of(&player.checked().cluster, false, &Sight { lines: 9, ..Sight::default() });
         let wrapped = [300, 400, 500].map(|height| choose_wrapped(&data, long.len(), height));
         assert_eq!(wrapped, [[false; 3], [true, true, false], [true; 3]]);
+    }
+
+    #[test]
+    fn one_line_gives_a_key_the_room_that_its_value_leaves() {
+        let script = "cluster 3\ntimeout S1\nrun 100ms\nSET deploy/version 1.4.2\nrun 1s";
+        let (recording, end) = Recording::of_text(script).unwrap();
+        let mut player = Player::open(recording).unwrap();
+        player.seek(end);
+        let data = Data::of(&player.checked().cluster, false, &Sight { lines: 3, ..Sight::default() });
+        assert_eq!(summarize(&data, false).0[0].1, "deploy/version = 1.4.2");
     }
 
     #[test]

@@ -19,7 +19,7 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
             ("Split the network", "Only the side with"),
             ("Write x = 2", "it can serve an old value"),
             ("Write x = 3", "In a split, only a majority can save."),
-            ("Heal the network", "Take the course"),
+            ("Heal the network", "Watch a scenario"),
         ] {
             page.click_button(button).await;
             page.wait_for_text(result).await;
