@@ -31,7 +31,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
                 <AnnotatedMessage packet={flight.packet.clone()} />
                 <h3><span>{ phrase!("packet.timing").text() }</span></h3>
                 <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
-                <p>{ phrase!("packet.pauses").text() }</p>
+                <p class="for-keyboards">{ phrase!("packet.pauses").text() }</p>
             </div>
             <div class="actions five">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Pressed(it).into())) }</div>
         </>

@@ -94,7 +94,7 @@ fn hints_and_feedback_are_announced_in_order() {
         page.navigate(&format!("{}#lesson=01-one-server", page.address().await)).await;
         page.wait_for_text("Sell a seat").await;
         page.eval::<()>("document.querySelector('.exercise .quiet').focus()", vec![]).await;
-        for hint in ["Type it in the field", "Time runs by itself"] {
+        for hint in ["and type it after", "Time runs by itself"] {
             page.press_key("Enter").await;
             wait_for_announcement(&page, hint).await;
             assert_eq!(page.focused_label().await, "Hint");
