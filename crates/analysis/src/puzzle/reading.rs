@@ -65,7 +65,10 @@ impl Table {
             return Err(phrase!("puzzle.read.long", servers = MAX_SERVERS, entries = MAX_ENTRIES));
         }
         let mut notes = Vec::new();
-        let lines = columns::keep_logs(lines::split(text), &mut notes);
+        // The page draws a term with the letter of its language, if that has one.
+        let letter = phrase!("label.term.short", term = "").to_string().parse().unwrap_or('t');
+        let text = lines::replace_term_letter(text, letter);
+        let lines = columns::keep_logs(lines::split(&text), &mut notes);
         let rows = captions::keep_logs(labels::split_rows(&lines)?, &mut notes)?;
         match rows.len() {
             0 => return Err(phrase!("puzzle.read.nothing")),

@@ -23,6 +23,25 @@ const REPLACEMENTS: [(&str, &str); 17] = [
     ("no entries", "-"),
 ];
 
+/// Rewrites the terms that begin with another letter than `t`, such as the Spanish `m2`. A word like `m2:` at the start
+/// of a line is a server's label, and stays.
+pub(super) fn replace_term_letter(text: &str, letter: char) -> String {
+    let mut replaced = String::new();
+    for line in text.split_inclusive('\n') {
+        for (nth, piece) in line.split_inclusive(|it: char| !it.is_alphanumeric()).enumerate() {
+            let word = piece.trim_end_matches(|it: char| !it.is_alphanumeric());
+            let is_label = nth == 0 && piece.ends_with(':');
+            if word.strip_prefix(letter).and_then(read_number).is_some() && !is_label {
+                replaced.push('t');
+                replaced += &piece[letter.len_utf8()..];
+            } else {
+                replaced += piece;
+            }
+        }
+    }
+    replaced
+}
+
 /// Splits a text into lines with at most one log each. Drops blank lines and horizontal rules such as `|---|---|`.
 pub(super) fn split(text: &str) -> Vec<String> {
     let text = join_open_brackets(&normalise(text));
@@ -243,4 +262,16 @@ fn read_name(line: &str, start: usize) -> Option<Name<'_>> {
             && (log.starts_with('[')
                 || words(log).next().map_or(has_colon, |word| is_content(word) && !word.starts_with('&'))),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::replace_term_letter;
+
+    #[test]
+    fn terms_are_read_with_the_letter_of_any_language() {
+        let replace = |text| replace_term_letter(text, 'm');
+        assert_eq!(replace("S1: m1 m1 m2\n[m1,m12*2]\nm1"), "S1: t1 t1 t2\n[t1,t12*2]\nt1");
+        assert_eq!(replace("m1: m2:x←3\nm2: mem1 m 1 m1x"), "m1: t2:x←3\nm2: mem1 m 1 m1x");
+    }
 }
