@@ -237,9 +237,7 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
         }
         Effect::Download { name, text } => files::download_text(&name, &text),
         Effect::SaveOneFile(file) => spawn_local(handout::save(Ok(file), reply)),
-        Effect::SavePicture(view, format) => {
-            model.page().with_run().iter().for_each(|page| files::save_picture(page, view, format, &reply))
-        }
+        Effect::SavePicture(view, format) => files::save_picture(&model.page(), view, format, &reply),
         Effect::SaveRun
         | Effect::RenameRun(_)
         | Effect::SaveClosedRun { .. }

@@ -11,9 +11,10 @@ use yew::Callback;
 use crate::ui::browser::canvas::{self, Canvas};
 use crate::ui::browser::{clipboard, document, fetching, picture as page, site};
 use crate::ui::state::features::history;
+use crate::ui::state::features::pictures::palette::{self, Palette};
 use crate::ui::state::features::pictures::state::{Format, View};
-use crate::ui::state::features::pictures::{self, Title, palette};
-use crate::ui::state::model::page::RunPage;
+use crate::ui::state::features::pictures::{self, Drawing, Title};
+use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::reply::Reply;
 use crate::ui::state::shell::film;
 use crate::words::language::phrase;
@@ -91,11 +92,42 @@ fn download(name: &str, url: &str) {
     }
 }
 
-/// Downloads or copies a view as a picture, or sends [`Reply::PictureFailed`] with the reason.
-pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<Reply>) {
-    if format != Format::Svg && canvas::is_scrambled() {
-        return send.emit(Reply::PictureFailed(phrase!("picture.noise").to_string()));
+/// A picture that is ready to be saved.
+struct Picture {
+    title: Title,
+    drawing: Drawing,
+    palette: &'static Palette,
+    /// The file's name without its extension.
+    file_name: String,
+    /// What the page calls the picture once it is copied.
+    name: String,
+}
+
+/// Downloads or copies a picture of a run's view or of the open puzzle, or sends [`Reply::PictureFailed`] with the reason.
+pub fn save_picture(page: &Page, view: View, format: Format, send: &Callback<Reply>) {
+    let picture = match page.with_run() {
+        _ if format != Format::Svg && canvas::is_scrambled() => Err(phrase!("picture.noise").to_string()),
+        Some(page) => draw_view(&page, view),
+        None => draw_puzzle(page).ok_or_else(|| phrase!("puzzle.unread").to_string()),
+    };
+    match picture {
+        Ok(picture) => save(picture, format, send.clone()),
+        Err(why) => send.emit(Reply::PictureFailed(why)),
     }
+}
+
+/// Draws the open puzzle; `None` if its text can't be read.
+fn draw_puzzle(page: &Page) -> Option<Picture> {
+    let marked = page.puzzles()?.marked_table(page.surface.asks_class(), page.visitor.locks)?;
+    let palette = &palette::PAPER;
+    // A link would lead a student from an exam's sheet to the answers.
+    let title = Title { text: marked.heading.into(), modified: None, link: None };
+    let name = phrase!("message.logs").to_string();
+    let file_name = View::Logs.word().into();
+    Some(Picture { title, drawing: pictures::puzzle::draw(&marked, palette), palette, file_name, name })
+}
+
+fn draw_view(page: &RunPage, view: View) -> Result<Picture, String> {
     let is_history = matches!(view, View::History | View::WholeHistory);
     let palette =
         if is_history || view == View::Chart { &palette::PAPER } else { palette::for_theme(page.is_dark()) };
@@ -106,26 +138,28 @@ pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<
         View::Stage => capture()
             .map(|ring| pictures::stage::drawing(&ring, page, film::find_caption(page).as_deref(), palette)),
         _ => pictures::drawing(page, view, palette).map_or_else(capture, Ok),
-    };
-    let drawing = match drawing {
-        Ok(drawing) => drawing,
-        Err(why) => return send.emit(Reply::PictureFailed(why)),
-    };
+    }?;
     let title = Title::of_view(page, view, run_link(page));
-    let name = format!("{} {}", page.run.name, view.word());
-    let send = send.clone();
+    let file_name = format!("{} {}", page.run.name, view.word());
+    Ok(Picture { title, drawing, palette, file_name, name: pictures::name_view(page, view) })
+}
+
+fn save(
+    Picture { title, drawing, palette, file_name, name }: Picture,
+    format: Format,
+    send: Callback<Reply>,
+) {
     let file = async move { pictures::svg_document(&title, &drawing, palette, &font_face_rules().await) };
     match format {
-        Format::Svg => spawn_local(async move { download_text(&format!("{name}.svg"), &file.await) }),
+        Format::Svg => spawn_local(async move { download_text(&format!("{file_name}.svg"), &file.await) }),
         Format::Png => spawn_local(async move {
             match render_png(&file.await).await.and_then(|png| Url::create_object_url_with_blob(&png)) {
-                Ok(url) => download_and_revoke(&format!("{name}.png"), url),
+                Ok(url) => download_and_revoke(&format!("{file_name}.png"), url),
                 Err(_) => send.emit(Reply::PictureFailed(phrase!("picture.no_png").to_string())),
             }
         }),
         Format::Clipboard => {
             let png = future_to_promise(async move { render_png(&file.await).await.map(Into::into) });
-            let name = pictures::name_view(page, view);
             clipboard::copy_png(&png, move |is_copied| {
                 let refusal = || Reply::PictureFailed(phrase!("picture.no_clipboard").to_string());
                 send.emit(if is_copied { Reply::PictureCopied(name) } else { refusal() });

@@ -128,7 +128,8 @@ fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) 
             let has_own_link = page.lesson().is_some() || page.unmodified_scenario().is_some();
             let pictures = page
                 .with_run()
-                .map(|page| html! { <>{ pictures::of_screen(&page, send) }{ share::story::view(&page) }</> });
+                .map(|page| html! { <>{ pictures::of_screen(&page, send) }{ share::story::view(&page) }</> })
+                .or_else(|| page.puzzles().map(|_| pictures::of_puzzle(send)));
             let exports = page.run().map(|_| share::exports(page, dialog == Dialog::Picture, send));
             (
                 phrase!("top.share"),

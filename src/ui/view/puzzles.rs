@@ -9,13 +9,13 @@ use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::lesson::data::Lesson;
-use crate::puzzle::{Answer, Question, Solution, Table};
-use crate::recording::link::locks::{Lock, Locks};
+use crate::puzzle::{Answer, Solution, Table};
+use crate::recording::link::locks::Locks;
 use crate::slices::run_slice;
 use crate::ui::browser::storage;
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::lessons::state::LessonState;
-use crate::ui::state::features::puzzles::state::{Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, Puzzles};
+use crate::ui::state::features::puzzles::state::{LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, Puzzles};
 use crate::ui::state::features::share::assignment::append_locks;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
@@ -60,13 +60,6 @@ impl Props {
         stops::shows_all_answers(&self.puzzles, self.is_presented, self.locks).then_some(answers)
     }
 
-    /// Returns the answer to the current question; `None` while it is hidden.
-    fn revealed_answer(&self) -> Option<&Answer> {
-        self.puzzles
-            .answer()
-            .filter(|_| self.puzzles.progress() != Disclosure::Hidden && !self.locks.has(Lock::Solutions))
-    }
-
     /// Returns why the typed table can't be read. The stored answers then belong to an earlier table, and would mislead.
     fn error(&self) -> Option<&str> {
         if let Mode::Own { error, .. } = self.puzzles.mode() { error.as_deref() } else { None }
@@ -90,7 +83,7 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
     let cards = match (props.error(), props.all_answers()) {
         (Some(why), _) => html! { <p data-quiet="">{ why }</p> },
         (None, Some(answers)) => cards::all_answers(&puzzles.solution().table, answers, send),
-        (None, None) => cards::one_question(&props, props.revealed_answer(), &aside),
+        (None, None) => cards::one_question(&props, puzzles.revealed_answer(props.locks), &aside),
     };
     let class = classes!("puzzles", "puzzle-cards", puzzles.unsolved().is_some().then_some("searching"));
     let text = html! { <div {class}>{ cards }<p class="quiet" data-quiet="">{ phrase!("puzzle.assumptions").text() }</p></div> };
@@ -179,11 +172,13 @@ fn solve_in_slices(table: Table, send: Callback<Msg>) -> Interval {
 fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
     let Props { puzzles, locks, .. } = props;
     let is_searching = puzzles.unsolved().is_some();
-    let (heading, table) = match (props.error(), marked_table(props)) {
-        (Some(_), _) => (phrase!("puzzle.unread").text(), Html::default()),
-        (None, (_, table)) if is_searching => (phrase!("puzzle.searching").text(), table),
-        (None, both) => both,
+    let marked = puzzles.marked_table(props.is_presented, *locks);
+    let heading = match &marked {
+        None => phrase!("puzzle.unread").text(),
+        Some(_) if is_searching => phrase!("puzzle.searching").text(),
+        Some(marked) => marked.heading,
     };
+    let table = marked.map(|it| table::view(it.table, it.answer.as_ref(), it.safety)).unwrap_or_default();
     let (other, fragment) = match number {
         Some(_) => (phrase!("puzzle.own"), own.into()),
         None => (phrase!("puzzle.practise"), last_puzzle()),
@@ -202,22 +197,4 @@ fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
             </div>
         </>
     }
-}
-
-/// Returns the question or the verdict, and the table with the marks of the answers that are shown.
-fn marked_table(props: &Props) -> (&str, Html) {
-    let solution = props.puzzles.solution();
-    if let Some(answers) = props.all_answers() {
-        // The table shows all answers at once: the entry to blame, the votes, and what is safe.
-        let remarks = answers.get(1).map(|it| it.remarks.clone()).unwrap_or_default();
-        let marks = Answer { remarks, ..answers[0].clone() };
-        return (&answers[0].verdict, table::view(&solution.table, Some(&marks), solution.safety.as_ref()));
-    }
-    let question = match props.puzzles.mode() {
-        Mode::Own { .. } => Question::ALL[props.puzzles.question()],
-        Mode::Practice { puzzle, .. } => puzzle.question,
-    };
-    let answer = props.revealed_answer();
-    let safety = solution.safety.as_ref().filter(|_| answer.is_some() && question == Question::Safe);
-    (question.text(), table::view(&solution.table, answer, safety))
 }

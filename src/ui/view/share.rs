@@ -19,6 +19,7 @@ use crate::ui::state::features::share::state::{LinkOption, ShareAction, Sharing}
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
+use crate::ui::view::action_button::use_policy;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
 use crate::ui::view::pictures;
@@ -56,6 +57,8 @@ fn Share(props: &Props) -> Html {
     } else {
         Action::Runs(RunsAction::Export)
     };
+    // A puzzle, a case or a rule has no run that a file could hold.
+    let has_file = use_policy().allows(&save);
     let file = send_on_click(save, send);
     if let Some(why) = sharing.refusal().filter(|_| sharing.of_lesson()) {
         return html! { <div class="share"><p>{ why }</p>{ one_file.clone() }</div> };
@@ -114,7 +117,9 @@ fn Share(props: &Props) -> Html {
                 <p>{ phrase!("share.too_long", n = MAX_LINK_LENGTH / 1_000).to_string() }</p>
             }
             <div class="row">
-                <button class={classes!("btn", if long { "primary" } else { "plain" })} autofocus={long} onclick={file}>{ phrase!("share.save_file").text() }</button>
+                if has_file {
+                    <button class={classes!("btn", if long { "primary" } else { "plain" })} autofocus={long} onclick={file}>{ phrase!("share.save_file").text() }</button>
+                }
                 { copy_button(phrase!("share.copy_link").text(), ShareAction::Copy, !long) }
             </div>
             { story.clone() }

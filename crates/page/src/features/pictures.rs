@@ -6,6 +6,7 @@ mod harm;
 mod logs;
 pub mod palette;
 pub mod portable;
+pub mod puzzle;
 pub mod slide;
 pub mod stage;
 pub mod state;

@@ -1,5 +1,6 @@
 //! Log puzzles in the page: a typed table or a numbered puzzle. A run is watched as a generated lesson.
 
+pub mod marks;
 pub mod state;
 
 use std::pin::pin;
@@ -9,12 +10,14 @@ use crate::base::direction::Direction;
 use crate::features::lessons::LessonAction;
 use crate::features::lessons::course::Achievement;
 use crate::features::lessons::state::LessonState;
+use crate::features::pictures::state::View;
 use crate::features::puzzles::state::{Disclosure, Mode, PuzzleAction, Puzzles};
 use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::html::escape_text;
 use crate::model::action::Action;
 use crate::model::activity::Activity;
 use crate::model::context::{Context, Request};
+use crate::model::msg::Effect;
 use crate::model::parameters::trim_to_word;
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name};
 use crate::recording::link::locks::Lock;
@@ -163,6 +166,10 @@ pub fn update(open: &mut Puzzles, cx: &mut Context, msg: PuzzleAction) {
         }
         PuzzleAction::Answer(guess) => answer(open, cx, guess),
         PuzzleAction::Watch(run) => watch(open, cx, run, 1),
+        PuzzleAction::SavePicture(format) => {
+            cx.screen.status.clear();
+            cx.effects.push(Effect::SavePicture(View::Logs, format));
+        }
         PuzzleAction::Onward => {
             if matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len()) {
                 (open.question, open.progress) = (open.question + 1, Disclosure::Hidden);

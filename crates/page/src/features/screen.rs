@@ -21,7 +21,6 @@ use crate::model::notice::Notice;
 use crate::model::page::{ActivityRef, Page};
 use crate::model::run::Run;
 use crate::model::screen::{Dialog, Screen};
-use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
 
@@ -147,16 +146,6 @@ pub(crate) fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>)
 /// Notes that the browser closed a dialog; another one may be open already.
 pub(crate) fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
     screen.dialog = screen.dialog.filter(|open| *open != dialog);
-}
-
-/// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
-pub(crate) fn report_unsaved_picture(timeline: &mut Timeline, screen: &mut Screen, why: &str) {
-    let text = phrase!("picture.failed", why = why).to_string();
-    if screen.overlay() == Some(Overlay::Share) {
-        screen.status = text;
-    } else {
-        timeline.refuse(&text);
-    }
 }
 
 /// Says that a picture is on the clipboard: in the dialog that asked for the picture, or else in a notice.

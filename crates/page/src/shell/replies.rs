@@ -8,6 +8,7 @@ use crate::features::share::dialog;
 use crate::features::write_the_rule;
 use crate::features::{self, be_a_server};
 use crate::model::action::OpenAction;
+use crate::model::layout::Overlay;
 use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
@@ -98,7 +99,13 @@ fn update(model: &mut Model, reply: Reply) {
         }
         Reply::PictureCopied(name) => screen::report_copied_picture(&mut model.place.screen, &name),
         Reply::PictureFailed(why) => {
-            model.with_run(|run, _, cx| screen::report_unsaved_picture(&mut run.timeline, cx.screen, &why))
+            let text = phrase!("picture.failed", why = why).to_string();
+            // The dialog that asked for the picture says why, or else the headline.
+            if model.place.screen.overlay() == Some(Overlay::Share) {
+                model.place.screen.status = text;
+            } else {
+                model.with_run(|run, _, _| run.timeline.refuse(&text));
+            }
         }
         Reply::Failed(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
     }

@@ -6,6 +6,7 @@ use crate::facts::Status;
 use crate::puzzle::{Answer, Fate, Log, Safety, Table};
 use crate::raft::{Index, ServerId, Term};
 use crate::story::log::{Column, Face, Label, LogCell, LogGroup, LogLine, LogTable, Margins, name_term};
+use crate::ui::state::features::puzzles::marks::{find_remark, list_fates, name_fate};
 use crate::ui::view::logs::row::RowNotes;
 use crate::ui::view::logs::table::draw_puzzle;
 use crate::words::language::phrase;
@@ -13,13 +14,10 @@ use crate::words::language::phrase;
 /// Draws the logs with an answer's marks. Without `safety`, no entry is judged.
 pub(super) fn view(table: &Table, answer: Option<&Answer>, safety: Option<&Safety>) -> Html {
     let notes = |(server, log): (usize, &Log)| {
-        let remark = match answer.and_then(|answer| answer.remarks.get(server)) {
-            Some((text, is_stressed)) => {
-                html! { <span class={is_stressed.then_some("stressed")}>{ text.to_string() }</span> }
+        let remark = html! {
+            if let Some((text, is_stressed)) = find_remark(table, answer, server) {
+                <span class={is_stressed.then_some("stressed")}>{ text }</span>
             }
-            None if table.unknown.contains(&server) => phrase!("puzzle.remark.unknown").text().into(),
-            None if table.down.contains(&server) => phrase!("puzzle.remark.down").text().into(),
-            None => Html::default(),
         };
         let marked = answer.and_then(|answer| answer.marked.as_deref());
         let entries = (1..=log.len()).map(|index| describe_entry(&log[..index], marked, safety)).collect();
@@ -86,17 +84,16 @@ fn describe_entry(entry: &[usize], marked: Option<&[usize]>, safety: Option<&Saf
 }
 
 fn legend(safety: &Safety) -> Html {
-    let fates =
-        [Fate::Safe, Fate::CanBeLost].into_iter().chain(safety.undecided.as_ref().map(|_| Fate::Undecided));
     let item = |(pattern, meaning): (&'static str, &'static str)| html! { <li><i class={classes!("entry", pattern)}></i>{ meaning }</li> };
-    html! { <ul class="fates">{ for fates.map(describe_fate).map(item) }</ul> }
+    html! { <ul class="fates">{ for list_fates(safety).map(describe_fate).map(item) }</ul> }
 }
 
 /// Returns the class of a fate's pattern, and its words.
 fn describe_fate(fate: Fate) -> (&'static str, &'static str) {
-    match fate {
-        Fate::Safe => ("committed", phrase!("puzzle.fate.safe").text()),
-        Fate::CanBeLost => ("stored", phrase!("puzzle.fate.lost").text()),
-        Fate::Undecided => ("stored undecided", phrase!("puzzle.fate.undecided").text()),
-    }
+    let pattern = match fate {
+        Fate::Safe => "committed",
+        Fate::CanBeLost => "stored",
+        Fate::Undecided => "stored undecided",
+    };
+    (pattern, name_fate(fate))
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::features::pictures::state::Format;
 use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution, Table};
 
 /// How the addresses of a typed table and of a numbered puzzle begin.
@@ -54,6 +55,8 @@ pub enum PuzzleAction {
     Watch(Run),
     /// Goes to the next question about a typed table.
     Onward,
+    /// Saves or copies the table as a picture.
+    SavePicture(Format),
 }
 
 impl Puzzles {

@@ -166,7 +166,11 @@ pub(super) fn list_locks(action: &Action, owner: Owner) -> &'static [Lock] {
             | SearchAction::Cancel,
         )
         | Action::Puzzle(
-            PuzzleAction::Show | PuzzleAction::Type(_) | PuzzleAction::Pick(_) | PuzzleAction::Onward,
+            PuzzleAction::Show
+            | PuzzleAction::Type(_)
+            | PuzzleAction::Pick(_)
+            | PuzzleAction::Onward
+            | PuzzleAction::SavePicture(_),
         )
         | Action::Queue(_)
         | Action::Seek(_)

@@ -2,13 +2,17 @@
 
 use super::*;
 use crate::features::log_editor::state::LogEditorAction;
+use crate::features::pictures;
+use crate::features::pictures::state::{Format, View};
 use crate::features::puzzles::find_neighbour;
 use crate::features::puzzles::state::{Disclosure, Mode, PuzzleAction};
+use crate::features::share::state::ShareAction;
 use crate::model::action::{Action, PageAction, TimeAction};
-use crate::model::msg::Msg;
-use crate::model::reply::Reply;
+use crate::model::msg::{Effect, Msg};
+use crate::model::reply::{Reply, Ticket};
 use crate::page_fixture;
 use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
+use crate::recording::link::locks::Locks;
 
 fn table(model: &Model) -> String {
     model.page().puzzles().unwrap().solution().table.to_link()
@@ -136,4 +140,30 @@ fn only_the_first_answer_to_a_puzzle_counts() {
         update(&mut model, PuzzleAction::Answer(guess));
     }
     assert!(model.visitor.course.progress().write().ends_with("\npuzzle 20 wrong\n"));
+}
+
+#[test]
+fn a_picture_has_the_answer_only_once_the_screen_shows_it() {
+    let draw = |model: &Model| {
+        let marked = model.page().puzzles().unwrap().marked_table(true, Locks::default()).unwrap();
+        pictures::puzzle::draw(&marked, &pictures::palette::PAPER).marks
+    };
+    let mut model = page_fixture::at_address("#logs=Ann:1,2/Bob:1/Cy:1,3");
+    update(&mut model, PuzzleAction::Onward);
+    update(&mut model, PuzzleAction::Onward);
+    let question = draw(&model);
+    assert!(question.contains(">Ann<") && question.contains(">t3<"), "{question}");
+    assert!(!question.contains(">can be lost<"));
+    update(&mut model, PuzzleAction::Answer(None));
+    assert!(draw(&model).contains(">can be lost<"));
+}
+
+#[test]
+fn a_puzzle_is_saved_as_a_picture_and_a_failure_is_shown() {
+    let mut model = page_fixture::at_address("#puzzle=1");
+    update(&mut model, Action::Share(ShareAction::Show));
+    update(&mut model, PuzzleAction::SavePicture(Format::Png));
+    assert!(model.effects.contains(&Effect::SavePicture(View::Logs, Format::Png)));
+    update(&mut model, Msg::Reply(Ticket::Page, Reply::PictureFailed("too large".into())));
+    assert!(model.place.screen.status.contains("too large"));
 }
