@@ -65,16 +65,15 @@ impl Ruler<'_> {
         format!(r#"{band}<g stroke="{ink}" stroke-width="{width}" stroke-linecap="square">{line}</g>"#)
     }
 
-    /// Draws the row under the logs, in which the band ends with the word "saved". It continues the lowest row that has a
-    /// saved entry.
+    /// Draws the row under the logs, in which the band ends with the word "saved". It is empty if the last row has no
+    /// saved entry, because the word would seem to be about that row.
     pub fn draw_saved_word(&self, paint: &Paint) -> String {
-        let rows = Vec::from_iter(self.table.rows().map(|row| &row.saved[..]));
-        let Some(own @ [.., (_, last)]) = rows.iter().rfind(|row| !row.is_empty()) else {
+        let Some(own @ [.., (_, last)]) = self.table.rows().last().map(|row| &row.saved[..]) else {
             return String::new();
         };
         let word = phrase!("log.saved").text();
         let x = (self.locate_gap(*last) - self.font / 2).max(self.measure(word));
-        let band = self.draw_saved(rows[rows.len() - 1], own, paint);
+        let band = self.draw_saved(own, own, paint);
         format!(r#"{band}<g font-weight="600">{}</g>"#, write(x, "end", paint.ink, word))
     }
 
@@ -153,6 +152,20 @@ fn list_steps(above: Stretches, own: Stretches) -> Vec<(Index, Index)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::cluster;
+    use crate::story::log::{LogTable, Room};
+
+    #[test]
+    fn the_word_is_only_under_a_row_that_has_a_saved_entry() {
+        let draw = |lines: &str| {
+            let cluster = cluster(&format!("set timers=off\ntimeout S1\nsettle\n{lines}"));
+            let table = LogTable::of(&cluster, Room { letters: 80, rows: usize::MAX, ..Room::default() });
+            let ruler = Ruler { table: &table, left: 50, hundred_letters: 800, right: 700, font: 13 };
+            ruler.draw_saved_word(&Paint::print())
+        };
+        assert!(draw("").contains(">saved<"));
+        assert_eq!(draw("kill S3\nwipe S3"), "");
+    }
 
     #[test]
     fn the_line_steps_wherever_only_one_of_two_rows_is_saved() {
