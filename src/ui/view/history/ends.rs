@@ -69,10 +69,13 @@ pub(super) fn use_ends(props: &Props, paint: &Paint) -> Html {
     let side = f64::from(room.style.row_distance.min(room.discs));
     let buttons =
         marks.servers.iter().map(|mark| button(mark, place(mark.id), side, is_chosen(mark.id), send));
+    // When the box shrinks, the discs are outside it for a frame. Chromium may then never paint them again if they only
+    // move, so another layout gets new elements.
+    let layout = format!("{} {}", room.end(), room.style.row_distance);
     html! {
         <>
             <div onclick={forward(send, select_entry)}>{ raw_svg("history-fixed", &holdings) }</div>
-            <svg class="ring history-fixed" aria-hidden="true">{ timers }<g>{ for discs }</g></svg>
+            <svg class="ring history-fixed" aria-hidden="true"><g key={layout}>{ timers }<g>{ for discs }</g></g></svg>
             <svg class="hits" role="none"><g role="group" aria-label={phrase!("ring.servers").text()}>{ for buttons }</g></svg>
             <p class="out-of-sight">{ &marks.summary }</p>
         </>
