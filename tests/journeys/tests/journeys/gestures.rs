@@ -95,7 +95,7 @@ fn mouse_right_click_opens_one_menu_and_ctrl_k_spares_a_message() {
 }
 
 #[test]
-fn touch_that_scrolls_or_pans_or_has_a_second_finger_cuts_nothing() {
+fn touch_that_pans_or_has_a_second_finger_cuts_nothing() {
     journey("imprecise fingers", async |page: Page| {
         page.wait_for_text("Healthy.").await;
         page.press_key("Space").await;
@@ -112,10 +112,9 @@ fn touch_that_scrolls_or_pans_or_has_a_second_finger_cuts_nothing() {
         ] {
             page.devtools("Input.dispatchTouchEvent", json!({ "type": what, "touchPoints": points })).await;
         }
-        swipe(&page, server, [server[0], y - 110.0]).await;
-        swipe(&page, [x + 10.0, y + 105.0], [x + 50.0, y - 110.0]).await;
         assert!(page.text().await.contains("Split the network"));
-        swipe(&page, [64.0, y + 20.0], [380.0, y + 20.0]).await;
+        // The page has nothing to scroll, so a steep stroke draws a wall too.
+        swipe(&page, [x + 10.0, y + 105.0], [x + 50.0, y - 110.0]).await;
         page.wait_for_text("Heal the network").await;
 
         page.click_button("Heal the network").await;
