@@ -60,7 +60,7 @@ pub use file::Script;
 pub use help::help;
 pub use known::KnownNames;
 pub use line::Line;
-pub use measures::print_span;
+pub use measures::{MAX_DURATION, print_span};
 pub use names::Names;
 pub use parse::{parse_line, parse_lines};
 pub use print::fields_of;

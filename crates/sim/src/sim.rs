@@ -26,6 +26,7 @@ pub mod changes;
 pub mod cluster;
 pub mod committed;
 mod delivery;
+mod early_expiry;
 pub(crate) mod effect;
 pub(crate) mod expired;
 mod expiry;

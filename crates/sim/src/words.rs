@@ -43,8 +43,8 @@ pub use message::{contents, message_label};
 pub use risk::describe_risk;
 pub use stability::{Concern, concerns, concerns_for_settings};
 pub use status::{
-    configuration, has_slow_disk, is_member, modified, no_leader, no_majority, role, role_in, server, state,
-    summary, wrong_clock,
+    configuration, describe_clock_jumps, has_slow_disk, is_member, modified, name_crash, no_leader,
+    no_majority, role, role_in, server, state, summary, wrong_clock,
 };
 pub use {
     caption::caption_phrase, caption::explain_refusal, stability::describe_timing, status::describe_minority,

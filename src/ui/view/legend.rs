@@ -242,6 +242,7 @@ fn server(role: RoleMark, state: StateMark, writing: Option<usize>) -> Html {
         name: String::new(),
         writing,
         clock: None,
+        clock_jumps: 0,
         has_slow_disk: false,
         is_dim: false,
     };

@@ -82,7 +82,12 @@ pub fn describe_expiries(expiries: &[&Expiry]) -> Phrase {
     if count > names.len() {
         names.push(phrase!("console.expired.others", n = count - names.len()).to_string());
     }
-    phrase!("console.expired", keys = Slot::List(names), n = count)
+    let expired = phrase!("console.expired", keys = Slot::List(names), n = count);
+    if expiries.iter().all(|it| it.is_early) {
+        phrase!("console.expired.early", expired = expired)
+    } else {
+        expired
+    }
 }
 
 #[cfg(test)]

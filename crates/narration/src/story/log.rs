@@ -543,7 +543,7 @@ impl<'a> Builder<'a> {
         match words::role_in(self.cluster, id) {
             "leader" if !is_quiz && is_old_leader(self.cluster, id) => Some(phrase!("label.old_leader")),
             "leader" => Some(phrase!("role.leader")),
-            "crashed" => Some(phrase!("log.crashed")),
+            "crashed" => Some(words::name_crash(&self.cluster.machines[&id])),
             "paused" => Some(phrase!("log.paused")),
             "removed" => Some(outsider_label(self.cluster, id)),
             "follower" if has_paper_words => Some(phrase!("role.follower")),

@@ -28,6 +28,9 @@ pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> ServerDesc
     let is_stuck = running.is_some_and(|server| server.is_leader()) && scene.working_leader() != Some(id);
     let text = match running.map(|server| &server.role) {
         None if cluster.machines.get(&id).is_some_and(|machine| machine.paused) => phrase!("portrait.paused"),
+        None if cluster.machines.get(&id).is_some_and(|it| it.disk.wiped) => {
+            phrase!("inspector.server_wiped")
+        }
         None => phrase!("portrait.crashed"),
         Some(Role::Leader { .. }) if is_stuck => phrase!("portrait.old_leader"),
         Some(Role::Leader { .. }) => phrase!("portrait.leader"),

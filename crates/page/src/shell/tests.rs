@@ -9,6 +9,7 @@ mod chart;
 mod clicker;
 mod commands;
 mod comparison;
+mod conditions;
 pub(crate) mod decide;
 mod demo;
 mod dialogs;

@@ -17,4 +17,6 @@ pub struct Expiry {
     pub values: Vec<Option<Bytes>>,
     /// The number of all keys.
     pub count: usize,
+    /// Whether a wrong clock has let the first few keys expire before their time.
+    pub is_early: bool,
 }

@@ -41,6 +41,7 @@ impl Cluster {
             keys: named,
             values,
             count: keys.len(),
+            is_early: keys.iter().take(MAX_NAMED_KEYS).all(|key| self.is_expiry_early(key)),
         });
         if self.expiries.len() > MAX_KEPT_EXPIRIES {
             self.expiries.pop_front();

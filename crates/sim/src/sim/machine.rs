@@ -24,6 +24,8 @@ pub struct Machine {
     pub disk: Disk,
     /// Its own clock.
     pub clock: Clock,
+    /// The sum of its clock's jumps in microseconds; negative if they have put the clock back.
+    pub clock_jumps: i64,
     /// Its next timer, or `None` if no timer is set.
     pub timer: Option<Timer>,
     /// What arrived while it was paused or waited for its disk, oldest first.
@@ -66,6 +68,7 @@ impl Machine {
             paused: false,
             disk: Disk::new(durable, RandomStream::new(seed, StreamPurpose::Disk(id))),
             clock: Clock::new(),
+            clock_jumps: 0,
             timer: None,
             inbox: VecDeque::new(),
             rng: RandomStream::new(seed, StreamPurpose::Timer(id)),

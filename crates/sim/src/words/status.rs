@@ -135,10 +135,29 @@ pub fn server(cluster: &Cluster, id: ServerId) -> String {
         Some(percent) => phrase!("server.clock", server = phrase, percent = percent),
         None => phrase,
     };
+    let phrase = match machine.and_then(|machine| describe_clock_jumps(machine.clock_jumps)) {
+        Some(clock) => phrase!("server.clock_jumps", server = phrase, clock = clock),
+        None => phrase,
+    };
     match machine.is_some_and(|machine| has_slow_disk(cluster, machine)) {
         true => phrase!("server.slow_disk", server = phrase).to_string(),
         false => phrase.to_string(),
     }
+}
+
+/// Says how far jumps have moved a clock, given their sum in microseconds; `None` if that is zero.
+pub fn describe_clock_jumps(sum: i64) -> Option<Phrase> {
+    let distance = || span(Micros(sum.unsigned_abs()));
+    match sum {
+        0 => None,
+        1.. => Some(phrase!("label.clock.ahead", span = distance())),
+        ..0 => Some(phrase!("label.clock.behind", span = distance())),
+    }
+}
+
+/// Returns the word beside a server that is down.
+pub fn name_crash(machine: &Machine) -> Phrase {
+    if machine.disk.wiped { phrase!("label.wiped") } else { phrase!("log.crashed") }
 }
 
 /// Returns whether a server's disk was made slower than the others.

@@ -33,6 +33,8 @@ pub struct ServerMark {
     pub writing: Option<usize>,
     /// The speed of its clock in per cent, or `None` if it is within the allowed drift.
     pub clock: Option<u32>,
+    /// The sum of its clock's jumps, in microseconds.
+    pub clock_jumps: i64,
     /// Whether its disk was made slower than the others.
     pub has_slow_disk: bool,
     /// Whether it is drawn lighter, because the caption is about others.

@@ -1,11 +1,11 @@
-//! The one chip for everything that isn't normal. Its list names each thing in full, with a button that undoes it.
+//! The one chip for everything that isn't normal. Its list names each thing in full, with a button that ends it.
 
 use yew::prelude::*;
 
 use super::popover::use_popover;
 use crate::sim::settings::Share;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::features::stage::network::Choice;
+use crate::ui::state::features::stage::faults::Condition;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::phrase;
@@ -15,13 +15,13 @@ const MAX_NAME_LENGTH: usize = 36;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    faults: Vec<Choice>,
+    faults: Vec<Condition>,
     /// The share of messages that the network loses. Nothing else shows it, so even a phone's chip names it.
     loss: Share,
     send: Callback<Msg>,
 }
 
-pub(super) fn view(faults: Vec<Choice>, loss: Share, send: &Callback<Msg>) -> Html {
+pub(super) fn view(faults: Vec<Condition>, loss: Share, send: &Callback<Msg>) -> Html {
     html! { <Conditions {faults} {loss} send={send.clone()} /> }
 }
 
@@ -42,12 +42,12 @@ fn Conditions(Props { faults, loss, send }: &Props) -> Html {
         (percent, 1) => phrase!("fault.loss.short", percent = u64::from(percent)).to_string(),
         (percent, _) => format!("{} +", phrase!("fault.loss.short", percent = u64::from(percent))),
     };
-    let row = |Choice { label, msg, .. }: &Choice| {
+    let row = |Condition { label, verb, msg }: &Condition| {
         html! {
             <li key={label.as_str()}>
                 <span>{ label }</span>
-                <button class="btn" aria-label={phrase!("fault.undo", what = label.clone()).to_string()} disabled={msg.is_none()}
-                    onclick={msg.clone().map(|msg| send_on_click(msg, send))}>{ phrase!("fault.undo.short").text() }</button>
+                <button class="btn" aria-label={phrase!("fault.button", verb = *verb, what = label.clone()).to_string()} disabled={msg.is_none()}
+                    onclick={msg.clone().map(|msg| send_on_click(msg, send))}>{ *verb }</button>
             </li>
         }
     };

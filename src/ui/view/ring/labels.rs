@@ -87,7 +87,8 @@ impl Facts<'_> {
     /// Returns whether there is nothing to say about any server, as on the first screen before its election.
     pub fn is_blank(&self) -> bool {
         let Facts { scene, tallies, groups, plan, .. } = self;
-        let is_unusual = |mark: &ServerMark| !mark.word.is_empty() || mark.has_slow_disk;
+        let is_unusual =
+            |mark: &ServerMark| !mark.word.is_empty() || mark.has_slow_disk || mark.clock_jumps != 0;
         let has_traffic =
             !scene.flights.is_empty() || scene.links.iter().any(|link| link.cut.0 != link.cut.1);
         tallies.counts.is_empty()

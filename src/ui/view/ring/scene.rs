@@ -172,6 +172,7 @@ fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) 
             name,
             writing: None,
             clock,
+            clock_jumps: machine.clock_jumps,
             has_slow_disk,
             is_dim: false,
         };
@@ -189,6 +190,7 @@ fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) 
         name,
         writing,
         clock,
+        clock_jumps: machine.clock_jumps,
         has_slow_disk,
         is_dim: false,
     }

@@ -34,7 +34,7 @@ impl Wording {
                 return "";
             }
             "learner" if self.plain => phrase!("label.learner"),
-            "crashed" if words::is_member(cluster, id) => phrase!("log.crashed"),
+            "crashed" if words::is_member(cluster, id) => words::name_crash(&cluster.machines[&id]),
             "crashed" | "removed" => outsider_label(cluster, id),
             "paused" => phrase!("log.paused"),
             "candidate" | "pre-candidate" if self.plain => phrase!("label.candidate"),

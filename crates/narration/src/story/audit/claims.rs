@@ -119,6 +119,7 @@ fn about_expiry(facts: &Facts, name: &str) -> Option<bool> {
     let last = host.server.log.last_index();
     match name {
         "console.expired" => Some(facts.record.expired_at == last),
+        "console.expired.early" => Some(facts.record.has_touched_clocks),
         "result.overdue.expiring" => {
             let stamp = host.server.log.get(last)?.stamp;
             Some(

@@ -1,52 +1,134 @@
-//! Lists the faults and changed settings in the user's own run, each with a button that undoes it.
+//! Lists whatever goes on by itself or isn't normal in the user's own run, each with a button that ends it.
 //!
-//! Crashed servers and cut links aren't listed, because the ring shows them and the stage's three main buttons undo
-//! them.
+//! The list is read from the cluster, so it doesn't matter how a condition came about. A test runs every kind of statement,
+//! and checks that whatever lasts is listed and can be ended. Crashed servers and cut links aren't listed, because the ring
+//! shows them and the stage's three main buttons undo them.
 
 use std::mem::discriminant;
 
-use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
-use crate::features::stage::network::{Choice, custom_links, link_values, list_defaults, set_everywhere};
+use crate::facts::{self, ClockState, DiskState, NORMAL_CLOCK_RATE, prospects};
+use crate::features::commands::action::Command;
+use crate::features::stage::network::{Choice, link_values, list_defaults, set_everywhere};
 use crate::features::stage::schedule;
 use crate::features::story::notes;
+use crate::model::action::{Action, ToolAction};
 use crate::model::page::RunPage;
+use crate::model::policy::Owner;
 use crate::model::run::first_setup;
-use crate::raft::Micros;
+use crate::raft::rules::Rule;
+use crate::raft::{Micros, ServerId};
+use crate::script::MAX_DURATION;
 use crate::script::presets::LIKE_ETCD;
 use crate::script::settings::{all, changed_settings, name_and_value};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::{Ends, Setup, Statement};
+use crate::store;
+use crate::words;
 use crate::words::language::{Phrase, Slot, name_rule, phrase};
 
 /// The write time with which the search stops disks.
 const NEVER: Micros = Micros::millis(3_600_000);
 
-/// The description of a fault, and the statements that undo the fault.
-type Fault = (Phrase, Vec<Statement>);
+/// One row of the list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Condition {
+    pub label: String,
+    /// The word on its button.
+    pub verb: &'static str,
+    /// The message that a press sends; `None` if an assignment forbids it.
+    pub msg: Option<Action>,
+}
 
-/// Returns a button for each fault, and then for each changed setting.
-/// Returns no buttons while a story or a script is open, because those explain their faults themselves.
-pub fn list(page: &RunPage) -> Vec<Choice> {
-    let is_narrated = notes::are_told(page) || page.run.script.is_some();
-    let run = page.run.timeline.player().recording();
-    let is_fresh = run.acts.is_empty() && run.setup == first_setup();
-    if is_narrated || is_fresh || run.is_real() || !page.policy().offers_setup() {
-        Vec::new()
-    } else {
-        find(page)
+impl Condition {
+    fn of_statements(page: &RunPage, text: &Phrase, verb: Phrase, statements: &[Statement]) -> Condition {
+        let Choice { label, msg, .. } = Choice::of_statements(page, text.to_string(), statements);
+        Condition { label, verb: verb.text(), msg }
+    }
+
+    fn of_message(page: &RunPage, text: &Phrase, verb: Phrase, msg: Action) -> Condition {
+        let Choice { label, msg, .. } = Choice::of_message(page, text.to_string(), msg);
+        Condition { label, verb: verb.text(), msg }
+    }
+
+    /// Creates a condition that no statement ends. Its button opens *Why?*.
+    fn explained(page: &RunPage, text: &Phrase) -> Condition {
+        Condition::of_message(page, text, phrase!("stage.why"), ToolAction::Explain.into())
     }
 }
 
-fn find(page: &RunPage) -> Vec<Choice> {
+/// The description of a fault, and the statements that end the fault.
+type Fault = (Phrase, Vec<Statement>);
+
+/// Returns what goes on by itself, then the faults and the changed settings, and then the damage that can't be undone.
+/// Returns nothing while a story or a script is under way, because those explain their faults themselves.
+pub fn list(page: &RunPage) -> Vec<Condition> {
+    let run = page.run.timeline.player().recording();
+    let is_fresh = run.acts.is_empty() && run.setup == first_setup();
+    let policy = page.policy();
+    let is_narrated = notes::are_told(page) || policy.owner() == Owner::Script;
+    if is_narrated || is_fresh || run.is_real() || !policy.offers_setup() { Vec::new() } else { find(page) }
+}
+
+fn find(page: &RunPage) -> Vec<Condition> {
     let cluster = &page.run.timeline.frame().cluster;
-    let faults = schedule::list_active(page)
+    let mut conditions = Vec::new();
+    for (text, stop) in schedule::list_active(page).into_iter().chain(loads(cluster)) {
+        conditions.push(Condition::of_statements(page, &text, phrase!("time.stop"), &stop));
+    }
+    conditions.extend(watches(page, cluster));
+    let faults = others(cluster)
         .into_iter()
-        .chain(others(cluster))
         .chain(machines(cluster))
         .chain(links(cluster))
         .chain(settings(cluster, &page.run.timeline.player().recording().setup));
-    faults.map(|(text, undo)| Choice::of_statements(page, text.to_string(), &undo)).collect()
+    for (text, undo) in faults {
+        conditions.push(Condition::of_statements(page, &text, phrase!("fault.undo.short"), &undo));
+    }
+    conditions.extend(cluster.machines.keys().filter_map(|id| wiped_disk(page, cluster, *id)));
+    if let Some((_, lead)) = facts::find_stalled_log_time(cluster) {
+        conditions.push(Condition::explained(page, &phrase!("fault.log_time", span = words::span(lead))));
+    }
+    conditions
+}
+
+/// Returns one fault for all clients that send a load; `None` if there are none.
+fn loads(cluster: &Cluster) -> Option<Fault> {
+    let stops =
+        Vec::from_iter(cluster.loads.keys().map(|client| Statement::Load { client: *client, load: None }));
+    let clients = Slot::list(cluster.loads.keys());
+    (!stops.is_empty()).then(|| (phrase!("fault.load", clients = clients, n = stops.len()), stops))
+}
+
+/// Returns one condition for all clients that watch keys; `None` if there are none.
+fn watches(page: &RunPage, cluster: &Cluster) -> Option<Condition> {
+    let watchers =
+        Vec::from_iter(cluster.clients.values().filter(|it| !it.watches.is_empty()).map(|it| it.id));
+    if watchers.is_empty() {
+        return None;
+    }
+    // A printed statement leaves out c1, and the page would then choose the client.
+    let lines = watchers.iter().map(|id| format!("{id}: {}\n", store::Command::Unwatch)).collect();
+    let clients = Slot::list(&watchers);
+    let text = phrase!("fault.watch", clients = clients, n = watchers.len());
+    Some(Condition::of_message(page, &text, phrase!("time.stop"), Command::Offered(lines).into()))
+}
+
+/// Returns the condition of a member whose disk was wiped; `None` for any other server.
+fn wiped_disk(page: &RunPage, cluster: &Cluster, id: ServerId) -> Option<Condition> {
+    if !cluster.machines[&id].disk.wiped || facts::is_gone(cluster, id) {
+        return None;
+    }
+    let text = phrase!("fault.wiped", s = id);
+    Some(if !cluster.rules.keep(Rule::NewDiskNewServer) {
+        Condition::of_statements(page, &text, phrase!("fault.start"), &[Statement::Start(id)])
+    } else if prospects::is_hopeless(cluster, &|_| true) {
+        // A removal needs a majority too.
+        Condition::explained(page, &text)
+    } else {
+        let removal = Statement::Remove { server: id, at: None };
+        Condition::of_statements(page, &text, phrase!("menu.remove"), &[removal])
+    })
 }
 
 /// Returns the changed settings as faults, one for each. The settings with which the search controls a run are one fault together.
@@ -113,7 +195,7 @@ fn describe(setting: Setting) -> Option<Phrase> {
 /// links.
 fn links(cluster: &Cluster) -> Option<Fault> {
     let common = link_values(&cluster.settings.link);
-    let differing = custom_links(cluster).into_iter().filter(|(_, own)| link_values(own) != common);
+    let differing = cluster.network.own_settings().filter(|(_, own)| link_values(own) != common);
     let mut links: Vec<Ends> = differing
         .map(|(it, _)| Ends { from: it.from.min(it.to), to: it.from.max(it.to), both: true })
         .collect();
@@ -134,6 +216,12 @@ fn machines(cluster: &Cluster) -> Vec<Fault> {
         if ClockState::of(cluster, machine) != ClockState::Normal {
             faults.push((phrase!("fault.clock", s = id), vec![Statement::Clock(id, NORMAL_CLOCK_RATE)]));
         }
+        if let Some(clock) = words::describe_clock_jumps(machine.clock_jumps) {
+            faults.push((
+                phrase!("fault.clock_jumps", s = id, clock = clock),
+                undo_jumps(id, machine.clock_jumps),
+            ));
+        }
         if DiskState::of(cluster, machine) != DiskState::Usual {
             faults.push((phrase!("fault.disk", s = id), vec![Statement::Disk(id, None)]));
         }
@@ -141,10 +229,23 @@ fn machines(cluster: &Cluster) -> Vec<Fault> {
     faults
 }
 
+/// Returns the jumps that put a clock right. There are several if a script can't say so long a time.
+fn undo_jumps(server: ServerId, sum: i64) -> Vec<Statement> {
+    let mut jumps = Vec::new();
+    let mut left = sum.unsigned_abs();
+    while left > 0 {
+        let by = left.min(MAX_DURATION.0);
+        jumps.push(Statement::ClockJump { server, by: Micros(by), back: sum > 0 });
+        left -= by;
+    }
+    jumps
+}
+
 /// Returns the held messages and the rules that are off.
 fn others(cluster: &Cluster) -> Vec<Fault> {
     let held = cluster.network.in_flight.values().filter(|flight| flight.held).count();
-    let held = (held > 0).then(|| (phrase!("fault.held", n = held), vec![Statement::Release(None)]));
+    let text = if held > 0 { phrase!("fault.held", n = held) } else { phrase!("fault.holding") };
+    let held = cluster.network.holds_any().then(|| (text, vec![Statement::Release(None)]));
     let rules = cluster
         .rules
         .broken()

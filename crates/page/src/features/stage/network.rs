@@ -13,7 +13,7 @@ use crate::script::presets::LIKE_ETCD;
 use crate::script::settings;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{LinkSettings, Setting, Settings, Share};
-use crate::sim::statement::{Ends, Party, Statement};
+use crate::sim::statement::Statement;
 use crate::story::sides::is_gone;
 use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
@@ -174,19 +174,6 @@ pub(super) fn link_values(link: &LinkSettings) -> [Setting; 3] {
     ]
 }
 
-/// Returns each direction of a link that has settings of its own.
-pub(super) fn custom_links(cluster: &Cluster) -> Vec<(Ends, &LinkSettings)> {
-    let parties = || {
-        cluster
-            .machines
-            .keys()
-            .map(|id| Party::from(*id))
-            .chain(cluster.clients.keys().map(|id| (*id).into()))
-    };
-    let links = parties().flat_map(|from| parties().map(move |to| Ends { from, to, both: false }));
-    links.filter_map(|ends| Some((ends, cluster.network.link_settings(ends.from, ends.to)?))).collect()
-}
-
 /// Returns the statements that change a setting for the whole network.
 ///
 /// A link that was once slowed down has its own copy of all link settings, which the `set` statement doesn't change.
@@ -194,8 +181,9 @@ pub(super) fn custom_links(cluster: &Cluster) -> Vec<(Ends, &LinkSettings)> {
 pub(super) fn set_everywhere(cluster: &Cluster, setting: Setting) -> Vec<Statement> {
     let is_same_kind = |other: &Setting| discriminant(other) == discriminant(&setting);
     let old = link_values(&cluster.settings.link).into_iter().find(is_same_kind);
-    let copies = custom_links(cluster)
-        .into_iter()
+    let copies = cluster
+        .network
+        .own_settings()
         .filter(|(_, own)| old.is_some_and(|old| link_values(own).contains(&old)));
     copies
         .map(|(ends, _)| Statement::Link(ends, vec![setting]))

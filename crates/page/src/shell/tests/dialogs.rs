@@ -175,9 +175,9 @@ impl Visitor {
             network::rows(&model.page().with_run()?)
                 .into_iter()
                 .flat_map(|row| row.choices)
-                .chain(faults::list(&model.run_page())),
+                .map(|choice| choice.msg)
+                .chain(faults::list(&model.run_page()).into_iter().map(|condition| condition.msg)),
         )?
-        .msg
         .map(Msg::from)
     }
 

@@ -44,12 +44,13 @@ fn one_press_brings_a_load_and_a_fault_within_seconds_and_another_mends_it() {
         let (mut model, _) = with_a_leader();
         model.with_run(|run, _, _| run.timeline.playback_mut().reduced_motion = has_reduced_motion);
         press(&mut model, "Random faults", "Crashes and splits");
-        assert_eq!(list_chips(&model), ["Random faults"]);
+        let load = "c2, c3 and c4 keep sending requests";
+        assert_eq!(list_chips(&model), ["Random faults", load]);
         assert!(model.place.screen.open.has(Pane::Chart));
         watch(&mut model, 2);
         assert!(is_damaged(&model) && model.run().timeline.frame().cluster.clients.len() == 3);
         press(&mut model, "Random faults", "Off");
-        assert!(!is_damaged(&model) && list_chips(&model).is_empty());
+        assert!(!is_damaged(&model) && list_chips(&model) == [load]);
     }
 }
 

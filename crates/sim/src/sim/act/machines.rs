@@ -109,7 +109,10 @@ impl Cluster {
     pub(super) fn shift_clock(&mut self, id: ServerId, by: Micros, back: bool) -> ActResult {
         let now = self.now;
         let Some(machine) = self.machines.get_mut(&id) else { return Err(Refused::NoSuchServer(id)) };
+        // A clock stops at zero, so it may move by less than it was told to.
+        let before = machine.clock.local_time(now);
         machine.clock.jump(by, back, now);
+        machine.clock_jumps += machine.clock.local_time(now).0.wrapping_sub(before.0).cast_signed();
         self.set_timer(id);
         Ok(())
     }

@@ -12,6 +12,7 @@ use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark};
+use crate::words::describe_clock_jumps;
 use crate::words::language::{Phrase, phrase};
 
 /// The maximum number of refused votes that a server's label explains. Further refusals are only drawn on their links.
@@ -45,6 +46,7 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
         all.extend(deafness(&facts.scene.links, mark.id));
     }
     all.extend(slow_disk);
+    all.extend(describe_clock_jumps(mark.clock_jumps).map(|text| (plain(&text), broken(&text))));
     let Some((_, first)) = all.first() else { return Vec::new() };
     let long = all.iter().flat_map(|(long, _)| long.clone()).collect();
     vec![long, all.iter().flat_map(|(_, short)| short.clone()).collect(), first.clone()]
