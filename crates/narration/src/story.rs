@@ -36,6 +36,7 @@ mod next;
 mod outsiders;
 pub mod pointing;
 mod portrait;
+pub mod recovery;
 mod scene;
 pub mod second_line;
 pub mod sides;

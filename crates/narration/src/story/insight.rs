@@ -46,6 +46,8 @@ pub struct Reason {
     pub advice: String,
     /// The statements that carry out the remedy.
     pub remedy: Vec<Statement>,
+    /// Whether it names a new cluster from a survivor's data as a way out.
+    pub advises_new_cluster: bool,
 }
 
 impl Reason {
@@ -60,8 +62,10 @@ impl Reason {
 }
 
 impl From<Explanation> for Reason {
-    fn from(Explanation { cause, consequence, advice, remedy, .. }: Explanation) -> Reason {
-        Reason { cause, consequence, advice, remedy }
+    fn from(
+        Explanation { cause, consequence, advice, remedy, advises_new_cluster, .. }: Explanation,
+    ) -> Reason {
+        Reason { cause, consequence, advice, remedy, advises_new_cluster }
     }
 }
 
@@ -307,6 +311,7 @@ fn explain_disturber(removed: ServerId) -> Reason {
         consequence: phrase!("card.topples.text").to_string(),
         advice: phrase!("idea.disturbs.helps", s = removed).to_string(),
         remedy: vec![Statement::Kill(removed)],
+        advises_new_cluster: false,
     }
 }
 

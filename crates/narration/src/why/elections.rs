@@ -502,5 +502,6 @@ pub(crate) fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
         consequence: phrase!("follows.no_winner").to_string(),
         advice: help.to_string(),
         remedy,
+        advises_new_cluster: false,
     })
 }

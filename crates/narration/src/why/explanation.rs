@@ -28,6 +28,8 @@ pub struct Explanation {
     pub advice: String,
     /// The statements that carry out the remedy, in order; empty if no statement would help.
     pub remedy: Vec<Statement>,
+    /// Whether it names a new cluster from a survivor's data as a way out.
+    pub advises_new_cluster: bool,
 }
 
 impl Explanation {
@@ -87,6 +89,7 @@ impl Sentences {
             consequence: join_sentences(&consequence),
             advice: join_sentences(&advice),
             remedy,
+            advises_new_cluster: false,
         }
     }
 }
@@ -114,7 +117,10 @@ pub(crate) fn explain_outage(cluster: &Cluster, events: &[Event]) -> Option<Expl
         cluster.leader().and_then(|leader| clients::explain_disk(cluster, leader)),
         elections::explain_late_votes(cluster, events),
     ];
-    outages.into_iter().flatten().reduce(|all, other| all.with_fault(other.cause, other.advice, other.remedy))
+    outages.into_iter().flatten().reduce(|all, other| Explanation {
+        advises_new_cluster: all.advises_new_cluster || other.advises_new_cluster,
+        ..all.with_fault(other.cause, other.advice, other.remedy)
+    })
 }
 
 /// Returns the settings with which the cluster would cope with its cut links, if `remedy` is to heal them. Returns

@@ -239,14 +239,14 @@ impl Reachability {
     }
 
     /// Adds that removing the crashed servers is no way out, unless the others would be a majority. If too many of them
-    /// can never start again, the only advice is a new cluster.
+    /// can never start again, the only advice is a new cluster. Returns whether it has named a new cluster.
     fn describe_lasting_loss(
         &self,
         cluster: &Cluster,
         follows: &mut Vec<Phrase>,
         advice: &mut Vec<Phrase>,
         remedy: &mut Vec<Statement>,
-    ) {
+    ) -> bool {
         let wiped: Vec<ServerId> =
             self.down.iter().copied().filter(|id| is_lost_for_good(cluster, *id)).collect();
         if self.voters - wiped.len() < majority(self.voters)
@@ -257,7 +257,10 @@ impl Reachability {
             remedy.clear();
         } else if self.voters - self.down.len() < majority(self.voters) {
             follows.push(phrase!("follows.no_removal"));
+        } else {
+            return false;
         }
+        true
     }
 
     /// Returns a change of members that gives the leader a majority again, and that it can save; `None` if there is none.
@@ -381,14 +384,14 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         || reach.available.len() + reach.down.len() == reach.voters;
     let reach = reach.with_decisive_faults(cluster);
     let (mut advice, mut remedy) = reach.remedy(cluster);
+    let mut advises_new_cluster = false;
     if way_out.is_some() {
         follows.push(phrase!("follows.way_out"));
     } else if is_beyond_repair && prospects::is_at_rest(server) && newer.is_none() {
-        reach.describe_lasting_loss(cluster, &mut follows, &mut advice, &mut remedy);
+        advises_new_cluster = reach.describe_lasting_loss(cluster, &mut follows, &mut advice, &mut remedy);
     }
-    Some(
-        Sentences { cause: reach.causes(), consequence: follows, advice }.explain(reach.root_cause(), remedy),
-    )
+    let sentences = Sentences { cause: reach.causes(), consequence: follows, advice };
+    Some(Explanation { advises_new_cluster, ..sentences.explain(reach.root_cause(), remedy) })
 }
 
 /// Names the servers that could replace a leader without a majority, if they all still hear it, and the settings keep
@@ -482,10 +485,10 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     }];
     follows.extend(best.describe_learners());
     let (mut advice, mut remedy) = best.remedy(cluster);
-    if is_hopeless {
-        best.describe_lasting_loss(cluster, &mut follows, &mut advice, &mut remedy);
-    }
-    Some(Sentences { cause: best.causes(), consequence: follows, advice }.explain(best.root_cause(), remedy))
+    let advises_new_cluster =
+        is_hopeless && best.describe_lasting_loss(cluster, &mut follows, &mut advice, &mut remedy);
+    let sentences = Sentences { cause: best.causes(), consequence: follows, advice };
+    Some(Explanation { advises_new_cluster, ..sentences.explain(best.root_cause(), remedy) })
 }
 
 /// Explains a cluster in which every server has crashed.

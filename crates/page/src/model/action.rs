@@ -209,6 +209,8 @@ pub enum OpenAction {
     FreshCluster(u16),
     /// Starts over with the playing cluster of a first visit.
     OpeningScreen,
+    /// Starts a new cluster with the data of the open run's best survivor.
+    FromSurvivor,
     /// Starts a run from a script.
     Begin { name: Option<String>, script: String, play: bool },
     /// Plays the scenario with this id from its beginning.

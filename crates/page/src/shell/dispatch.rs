@@ -238,6 +238,7 @@ fn open(model: &mut Model, action: OpenAction) {
         OpenAction::New => _ = shell::runs::start_new_run(model, first_setup(), NewPace::AsBefore),
         OpenAction::FreshCluster(servers) => shell::runs::start_over(model, Some(servers), NewPace::AsBefore),
         OpenAction::OpeningScreen => shell::runs::start_over(model, None, NewPace::Usual),
+        OpenAction::FromSurvivor => shell::runs::recovery::start_from_survivor(model),
         OpenAction::Begin { name, script, play } => opening::start_from_script(model, name, &script, play),
         OpenAction::Scenario(id) => _ = scenarios::open(model, id),
         OpenAction::Ending(id) => {

@@ -2,6 +2,7 @@
 
 pub mod deleting;
 pub mod opening;
+pub(crate) mod recovery;
 pub mod storage_reports;
 
 use crate::export::{self, Form};

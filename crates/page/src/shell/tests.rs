@@ -42,6 +42,7 @@ mod past;
 mod probes;
 mod puzzles;
 mod real_time;
+mod recovery;
 mod routes;
 pub(crate) mod runs;
 mod scenarios;

@@ -7,8 +7,8 @@ use crate::story::Diagnosis;
 use crate::story::advice::{Proposals, Repair};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::features::commands::action::Command;
-use crate::ui::state::features::guide::short_answer::{offers_new_run, propose_repairs};
-use crate::ui::state::model::action::{Action, OpenAction, ToolAction};
+use crate::ui::state::features::guide::short_answer::{offer_new_run, propose_repairs};
+use crate::ui::state::model::action::{Action, ToolAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::view::button::button;
@@ -22,8 +22,8 @@ pub(super) fn view(page: &RunPage, diagnosis: &Diagnosis, send: &Callback<Msg>) 
     if proposals.need_trial() && page.run.timeline.playback().playing && !page.run.timeline.is_live() {
         return draw_question(Action::Tool(ToolAction::Explain), send);
     }
-    let offers_new_run = offers_new_run(page, &diagnosis.reason);
-    html! { <TriedRepairs moment={Moment(page.run.timeline.frame().clone())} {proposals} {offers_new_run} send={send.clone()} /> }
+    let new_run = offer_new_run(page, &diagnosis.reason);
+    html! { <TriedRepairs moment={Moment(page.run.timeline.frame().clone())} {proposals} {new_run} send={send.clone()} /> }
 }
 
 /// Draws a button that asks for the repairs with `msg`.
@@ -35,17 +35,18 @@ pub(super) fn draw_question(msg: Action, send: &Callback<Msg>) -> Html {
 struct Props {
     moment: Moment,
     proposals: Proposals,
-    offers_new_run: bool,
+    /// The label and the action of the button that leaves the run; `None` if there is no such button.
+    new_run: Option<(String, Action)>,
     send: Callback<Msg>,
 }
 
 /// Runs the trials. As a component, it repeats them only when the moment or the proposals change.
 #[component]
-fn TriedRepairs(Props { moment, proposals, offers_new_run, send }: &Props) -> Html {
+fn TriedRepairs(Props { moment, proposals, new_run, send }: &Props) -> Html {
     html! {
         <>
             { draw_all(&proposals.try_on(&moment.cluster), send) }
-            if *offers_new_run { <p>{ button("btn", phrase!("top.start_over").text(), Action::Open(OpenAction::OpeningScreen), send) }</p> }
+            if let Some((label, action)) = new_run { <p>{ button("btn", label, action.clone(), send) }</p> }
         </>
     }
 }

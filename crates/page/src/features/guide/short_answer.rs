@@ -3,10 +3,11 @@
 use crate::features::commands::queue;
 use crate::features::guide::advise;
 use crate::features::guide::alarm::Alarm;
-use crate::model::action::OpenAction;
+use crate::model::action::{Action, OpenAction};
 use crate::model::page::RunPage;
 use crate::story::advice::Proposals;
 use crate::story::card::SAFETY_TIPS;
+use crate::story::recovery::find_survivor;
 use crate::story::{self, Diagnosis, Reason, harm};
 use crate::words::language::phrase;
 
@@ -66,10 +67,17 @@ pub fn propose_repairs(page: &RunPage, diagnosis: &Diagnosis) -> Proposals {
         )
 }
 
-/// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.
-pub fn offers_new_run(page: &RunPage, reason: &Reason) -> bool {
-    reason.needs_new_run(&page.run.timeline.frame().violations)
-        && Alarm::of(page) != Alarm::Shrunk
-        && page.policy().takes_turns()
-        && page.policy().allows(&OpenAction::OpeningScreen.into())
+/// Returns the button that leaves a run in which something is lost for good: its label and its action. Returns `None` if
+/// nothing is, or if a lesson or an assignment keeps the visitor in this run.
+pub fn offer_new_run(page: &RunPage, reason: &Reason) -> Option<(String, Action)> {
+    let frame = page.run.timeline.frame();
+    let (label, open) = if reason.advises_new_cluster {
+        (phrase!("recovery.start", s = find_survivor(&frame.cluster)?), OpenAction::FromSurvivor)
+    } else if reason.needs_new_run(&frame.violations) && Alarm::of(page) != Alarm::Shrunk {
+        (phrase!("top.start_over"), OpenAction::OpeningScreen)
+    } else {
+        return None;
+    };
+    let action = Action::Open(open);
+    (page.policy().takes_turns() && page.policy().allows(&action)).then(|| (label.to_string(), action))
 }

@@ -90,6 +90,12 @@ pub fn all(page: &Page) -> Vec<Item> {
         }))
         .chain(teaching())
         .chain(sizes())
+        .chain([Item::new(
+            phrase!("message.group_runs").text(),
+            phrase!("recovery.title").text(),
+            phrase!("recovery.hint").text(),
+            Action::Open(OpenAction::FromSurvivor),
+        )])
         .chain(presets())
         .chain([Item::new(
             phrase!("message.group_settings").text(),

@@ -64,7 +64,7 @@ pub(super) fn find_need(action: &Action, owner: Owner) -> Need {
         | Action::Script(_)
         | Action::Download(_)
         | Action::Show(Dialog::Picture)
-        | Action::Open(OpenAction::RepairByEntry)
+        | Action::Open(OpenAction::RepairByEntry | OpenAction::FromSurvivor)
         | Action::Runs(
             RunsAction::Name(_)
             | RunsAction::SaveAs
