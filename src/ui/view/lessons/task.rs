@@ -20,6 +20,7 @@ use crate::ui::state::model::action::{Action, ToolAction};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::commands::sentence;
 use crate::ui::view::lessons::controls::{TaskControls, statement_button};
 use crate::ui::view::lessons::dial::Slider;
 use crate::ui::view::lessons::{Props, button, homework, prose, remaining};
@@ -98,7 +99,7 @@ fn next_challenge(props: &Props) -> Html {
 fn dead_end(why: &str, send: &Callback<Msg>) -> Html {
     html! {
         <div class="dead-end">
-            <p><b>{ phrase!("task.too_late").text() }</b>{ phrase!("task.because", why = why).to_string() }</p>
+            <p><b>{ phrase!("task.too_late").text() }</b>{ sentence(&phrase!("task.because", why = why).to_string()) }</p>
             <p class="row">{ button(send, "primary", phrase!("task.reset").text(), LessonAction::Again) }</p>
         </div>
     }

@@ -59,7 +59,7 @@ fn invalid_files_get_a_notice_and_the_run_stays_open() {
         drop_file(&page, "picture.png", PNG_HEADER, 1).await;
         expect_notice(&page, "picture.png cannot be opened: line 3 of picture.png is not UTF-8 text").await;
         let _: Value = page.eval(DROP_BYTES, vec![json!("ansi.raft"), json!(b"heal\r\nSET x caf\xe9")]).await;
-        expect_notice(&page, "line 2 of ansi.raft is not UTF-8 text; save the file as").await;
+        expect_notice(&page, "line 2 of ansi.raft is not UTF-8 text; choose another file").await;
         let log = b"{\"event\":\"start\",\"server\":\"\xe9\"}";
         let _: Value = page.eval(DROP_BYTES, vec![json!("ansi.jsonl"), json!(log.as_slice())]).await;
         expect_notice(&page, "line 1 of ansi.jsonl is not UTF-8 text").await;

@@ -1,6 +1,8 @@
 //! Takes every statement, typed or clicked, to the real cluster or the simulated run, and passes what it changed to
 //! the guide, the autosave, the console and the lesson.
 
+use std::borrow::Cow;
+
 use crate::features::branches;
 use crate::features::branches::state::BranchAction;
 use crate::features::commands::action::Command;
@@ -33,7 +35,15 @@ pub(super) fn apply(
     line: CommandLine,
 ) -> Result<Outcome, String> {
     let interrupted = lessons::consequence::find_end_of_effect(run);
-    let resolved = cx.page(run, role).policy().resolve_statement(&statement).map_err(Refusal::into_reason);
+    // A task that forbids `snapshot S3` also forbids `snapshot leader` while S3 leads.
+    let named = run
+        .timeline
+        .player()
+        .checked()
+        .cluster
+        .resolve_leader(&statement)
+        .unwrap_or(Cow::Borrowed(&statement));
+    let resolved = cx.page(run, role).policy().resolve_statement(&named).map_err(Refusal::into_reason);
     if let Err(why) = resolved.clone().and_then(|_| lessons::sync::before_action(run, role, cx, &statement)) {
         return Err(refuse(&mut run.commands, &mut run.timeline, why));
     }

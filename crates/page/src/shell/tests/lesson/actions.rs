@@ -118,3 +118,15 @@ fn a_solved_task_closes_the_tool() {
     update(&mut model, LessonAction::Skip);
     assert!(model.shows_only_course());
 }
+
+#[test]
+fn a_challenge_refuses_the_leader_wherever_it_refuses_that_server() {
+    let mut model = open(Link::challenge("needs-a-snapshot"));
+    learn(&mut model, LessonAction::Skip);
+    for line in ["timeout S3", "settle", "beat S3", "settle"] {
+        enter_line(&mut model, line);
+    }
+    assert_eq!(model.run().timeline.frame().cluster.leader(), Some(ServerId(3)));
+    enter_line(&mut model, "snapshot leader");
+    assert_eq!(model.open_lesson().at().actions, 4);
+}
