@@ -212,6 +212,7 @@ RunClaim::Closed { client: id, asked: server, outcome: claimed, .. } => details.
             StepsDown(SteppedDown::NoQuorum) => {
                 has_stepped_down && self.checked.cluster.settings.server.checkquorum
             }
+            GivesUpHandover => matches!(&before.role, Role::Leader(leader) if leader.transfer.is_some()),
             HandsOver | SendsHeartbeats | ConfirmsLeadership => leads(before) || leads(after),
             Redirects { leader } => {
                 let answer = Answer::NotLeader(leader);

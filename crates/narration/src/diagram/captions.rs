@@ -253,6 +253,7 @@ impl Writer<'_> {
             Note::ElectionStarted { .. } => AsksForVotes { is_pre: false },
             Note::PreVoteStarted { .. } => AsksForVotes { is_pre: true },
             Note::TransferOrdered { .. } => HandsOver,
+            Note::TransferGivenUp { .. } => GivesUpHandover,
             Note::VoteGranted { to, pre, .. } => GrantsVote { candidate: to, is_pre: pre },
             Note::VoteDenied { to, why: Denial::LeaderNear, .. } if leads => {
                 DeniesVoteAsLeader { candidate: to }

@@ -99,6 +99,7 @@ pub(super) enum LeadershipClaim {
     Elected,
     StepsDown(SteppedDown),
     HandsOver,
+    GivesUpHandover,
     SendsHeartbeats,
     /// It sends heartbeats because of a client's request, as it must for a read.
     ConfirmsLeadership,
@@ -331,6 +332,7 @@ impl LeadershipClaim {
                 (Tone::Strong, lines)
             }
             Self::HandsOver => name_broadcast(style, "TimeoutNow", phrase!("pill.take_over")),
+            Self::GivesUpHandover => one_line(Tone::Strong, phrase!("diagram.gives_up")),
             Self::SendsHeartbeats => plain(phrase!("legend.heartbeat")),
             Self::ConfirmsLeadership => one_line(Tone::Boxed, phrase!("diagram.confirms")),
             Self::Redirects { leader: Some(leader) } => plain(phrase!("diagram.redirects", s = leader)),

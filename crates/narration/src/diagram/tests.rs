@@ -40,6 +40,16 @@ fn svg(script: &str, request: Request) -> Result<String, Refusal> {
 }
 
 #[test]
+fn a_handover_that_is_given_up_is_marked() {
+    let figure = lay_out(&format!("{ELECTED}kill S2\ntransfer S2\nrun 400ms"));
+    assert!(
+        words_on(&figure, "S1").contains(&"gives up the handover".into()),
+        "{:?}",
+        words_on(&figure, "S1")
+    );
+}
+
+#[test]
 fn a_split_vote_with_a_stopped_clock_is_spread_out_by_its_order() {
     let figure = lay_out(
         "cluster 4\nset timers=off\ntimeout S1\ntimeout S4\nsync S1\nsync S4\ndeliver S1 -> S2\ndeliver S4 -> S3\nsettle",
