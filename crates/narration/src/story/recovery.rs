@@ -137,9 +137,7 @@ fn list_missing_writes(cluster: &Cluster, log: &Log) -> Vec<Command> {
     for client in cluster.clients.values() {
         for call in client.closed.iter().map(|call| &**call).chain(&client.open) {
             // A trace searches the logs, which takes too long for every call of a load.
-            if call.operation.command.reads_only()
-                || call.applied.is_some_and(|index| !is_missing(index))
-            {
+            if call.operation.command.reads_only() || call.applied.is_some_and(|index| !is_missing(index)) {
                 continue;
             }
             let write = Trace::of(cluster, client.id, call);

@@ -7,7 +7,6 @@
 use std::mem::discriminant;
 
 use crate::facts::{self, ClockState, DiskState, NORMAL_CLOCK_RATE, prospects};
-use crate::features::commands::action::Command;
 use crate::features::stage::network::{Choice, link_values, list_defaults, set_everywhere};
 use crate::features::stage::schedule;
 use crate::features::story::notes;
@@ -22,8 +21,8 @@ use crate::script::presets::LIKE_ETCD;
 use crate::script::settings::{all, changed_settings, name_and_value};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
-use crate::sim::statement::{Ends, Setup, Statement};
-use crate::store;
+use crate::sim::statement::{ClientId, Ends, Operation, ReadMode, Setup, Statement};
+use crate::store::Command;
 use crate::words;
 use crate::words::language::{Phrase, Slot, name_rule, phrase};
 
@@ -46,14 +45,11 @@ impl Condition {
         Condition { label, verb: verb.text(), msg }
     }
 
-    fn of_message(page: &RunPage, text: &Phrase, verb: Phrase, msg: Action) -> Condition {
-        let Choice { label, msg, .. } = Choice::of_message(page, text.to_string(), msg);
-        Condition { label, verb: verb.text(), msg }
-    }
-
     /// Creates a condition that no statement ends. Its button opens *Why?*.
     fn explained(page: &RunPage, text: &Phrase) -> Condition {
-        Condition::of_message(page, text, phrase!("stage.why"), ToolAction::Explain.into())
+        let Choice { label, msg, .. } =
+            Choice::of_message(page, text.to_string(), ToolAction::Explain.into());
+        Condition { label, verb: phrase!("stage.why").text(), msg }
     }
 }
 
@@ -73,10 +69,10 @@ pub fn list(page: &RunPage) -> Vec<Condition> {
 fn find(page: &RunPage) -> Vec<Condition> {
     let cluster = &page.run.timeline.frame().cluster;
     let mut conditions = Vec::new();
-    for (text, stop) in schedule::list_active(page).into_iter().chain(loads(cluster)) {
+    for (text, stop) in schedule::list_active(page).into_iter().chain(loads(cluster)).chain(watches(cluster))
+    {
         conditions.push(Condition::of_statements(page, &text, phrase!("time.stop"), &stop));
     }
-    conditions.extend(watches(page, cluster));
     let faults = others(cluster)
         .into_iter()
         .chain(machines(cluster))
@@ -100,18 +96,15 @@ fn loads(cluster: &Cluster) -> Option<Fault> {
     (!stops.is_empty()).then(|| (phrase!("fault.load", clients = clients, n = stops.len()), stops))
 }
 
-/// Returns one condition for all clients that watch keys; `None` if there are none.
-fn watches(page: &RunPage, cluster: &Cluster) -> Option<Condition> {
+/// Returns one fault for all clients that watch keys; `None` if there are none.
+fn watches(cluster: &Cluster) -> Option<Fault> {
     let watchers =
         Vec::from_iter(cluster.clients.values().filter(|it| !it.watches.is_empty()).map(|it| it.id));
-    if watchers.is_empty() {
-        return None;
-    }
-    // A printed statement leaves out c1, and the page would then choose the client.
-    let lines = watchers.iter().map(|id| format!("{id}: {}\n", store::Command::Unwatch)).collect();
-    let clients = Slot::list(&watchers);
-    let text = phrase!("fault.watch", clients = clients, n = watchers.len());
-    Some(Condition::of_message(page, &text, phrase!("time.stop"), Command::Offered(lines).into()))
+    // The page gives each `UNWATCH` to a client that still watches.
+    let operation = Operation { command: Command::Unwatch, at: None, how: ReadMode::AsSet, revision: None };
+    let stops = vec![Statement::Ask { client: ClientId(1), operation }; watchers.len()];
+    (!stops.is_empty())
+        .then(|| (phrase!("fault.watch", clients = Slot::list(&watchers), n = stops.len()), stops))
 }
 
 /// Returns the condition of a member whose disk was wiped; `None` for any other server.

@@ -95,6 +95,15 @@ fn a_load_a_clocks_jumps_and_a_wiped_disk_are_named() {
 }
 
 #[test]
+fn one_press_ends_the_watches_of_all_clients() {
+    let mut model = after(3, "c2: WATCH x; c3: WATCH y; run 200ms");
+    assert_eq!(list_rows(&model), ["c2 and c3 are watching keys [Stop]"]);
+    press_first(&mut model);
+    enter(&mut model, "run 300ms");
+    assert_eq!(list_rows(&model), [""; 0]);
+}
+
+#[test]
 fn the_logs_time_is_listed_while_it_keeps_a_key_alive() {
     let model =
         after(3, "clock S1 +60s; SET a 1; run 300ms; clock S1 -60s; run 1s; SET lock me TTL 2s; run 1s");
