@@ -144,7 +144,12 @@ fn is_request(statement: &Statement) -> bool {
 pub(crate) fn watcher(cluster: &Cluster, named: &NamedClients, command: &Command) -> Option<ClientId> {
     let watchers =
         own_clients(cluster).filter(|client| !client.watches.is_empty() || is_starting_watch(client));
-    let id = watchers.map(|client| client.id).min_by_key(|id| named.contains(*id))?;
+    // A second `UNWATCH` means the next client, even before the first has its answer.
+    let is_served = |client: &Client| {
+        *command == Command::Unwatch
+            && client.open.as_ref().is_some_and(|call| call.operation.command == *command)
+    };
+    let id = watchers.min_by_key(|client| (is_served(client), named.contains(client.id)))?.id;
     // If only a named client watches, `UNWATCH` can mean no other.
     (matches!(command, Command::Watch { .. }) && !named.contains(id) || *command == Command::Unwatch)
         .then_some(id)

@@ -26,7 +26,7 @@ fn list_data(model: &Model, id: u16) -> Vec<(Bytes, Value)> {
 
 #[test]
 fn one_press_starts_a_working_cluster_and_names_the_writes_that_it_lacks() {
-    let data = r#"SET a "1, \"2\""; HSET h "a:b":c; SSET s p q; SET lock me TTL 9s; run 500ms; snapshot S3"#;
+    let data = r#"SET a "1, \"2\""; HSET h "a:b":c; SSET s p q; SET lock me TTL 9s; run 500ms; snapshot S3; run 50ms"#;
     let loss = "kill S3; SET x 2; SET a 0 NX; INCR n; run 500ms; kill S1; kill S2; wipe S1; wipe S2; start S3; run 1s";
     let mut model = after(3, &format!("{data}; {loss}"));
     let (old, kept) = (statements(&model), list_data(&model, 3));
