@@ -17,8 +17,8 @@ use serde_json::json;
 /// before a further find was four.
 const MAX_VISITS_WITHOUT_GAIN: usize = 8;
 const MAX_VISITS: usize = 60;
-/// Enough visits to try every combination of `FRAME_INTERVALS_MS` and `OVERRUNS_IN_TEN`.
-const MIN_VISITS: usize = FRAME_INTERVALS_MS.len() * OVERRUNS_IN_TEN.len();
+/// Enough visits to try every combination of `SCREENS` and `OVERRUNS_IN_TEN`.
+const MIN_VISITS: usize = SCREENS.len() * OVERRUNS_IN_TEN.len();
 
 /// The sizes of further windows, and whether each has a touch screen. A picture with little room runs code that none of
 /// `SCREENS` needs. These are three small phones, a sideways phone, a tablet, half a tablet, and a laptop at 200 % and
@@ -61,8 +61,10 @@ const REAL_TIMING: &str = "Storage.prototype.setItem = () => {};
 const REAL_DEVICES: [(u32, u32); 2] = [(0, 1), (600, 4)];
 
 /// Approximate simulated frame intervals in milliseconds. Only a frame's last event gets a caption, so short
-/// frames cover more captions.
-const FRAME_INTERVALS_MS: [u32; 5] = [16, 60, 250, 4, 100];
+/// frames cover more captions. The visits in other windows and with a pointer use the first interval.
+const FRAME_INTERVALS_MS: [u32; 5] = [60, 16, 250, 100, 150];
+/// An interval that finds a few more captions. Only one visit uses it, because that visit takes as long as ten others.
+const SHORTEST_INTERVAL_MS: u32 = 4;
 
 /// How many of ten clock readings report an overrun. Yew yields after 16 ms and then renders in a different
 /// order, which runs code that a fast machine rarely reaches.
@@ -134,7 +136,11 @@ fn main() {
     let file = std::env::args().nth(1).expect("a file to write into");
     // A browser keeps only one core busy, so two share the visits about evenly.
     let elections = thread::spawn(|| {
-        in_browser(|page| async move { visit_until_nothing_is_new(&page, Visit::Election).await })
+        in_browser(|page| async move {
+            let mut needed = visit_until_nothing_is_new(&page, Visit::Election).await;
+            needed.extend(visit_on_real_devices(&page).await);
+            needed
+        })
     });
     let (begin, mut soon) = in_browser(|page| async move {
         let mut begin = visit_until_nothing_is_new(&page, Visit::Startup).await;
@@ -186,15 +192,22 @@ async fn visit_in_other_windows(page: &Page, kind: Visit) -> BTreeSet<u32> {
     needed
 }
 
-/// Watches the first election in the other windows, with a resting pointer, and on the real clock.
+/// Watches the first election in the other windows, in short frames, and with a resting pointer.
 async fn visit_in_other_ways(page: &Page) -> BTreeSet<u32> {
     let mut needed = visit_in_other_windows(page, Visit::Election).await;
+    needed.extend(visit(page, &SCREENS[0], Visit::InShortFrames, 0).await);
     for screen in &SCREENS {
         // The first server wins the election, and the second follows it.
         for rests in [0, 1] {
             needed.extend(visit(page, screen, Visit::Pointing { rests }, 0).await);
         }
     }
+    needed
+}
+
+/// Watches the first election on the real clock.
+async fn visit_on_real_devices(page: &Page) -> BTreeSet<u32> {
+    let mut needed = BTreeSet::new();
     for screen in &SCREENS {
         for (delay, slowdown) in REAL_DEVICES {
             page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowdown })).await;
@@ -213,6 +226,8 @@ enum Visit {
     Startup,
     /// Ends shortly after the first election.
     Election,
+    /// The same, with the shortest interval between frames.
+    InShortFrames,
     /// The same, while the pointer rests on the server at this position.
     Pointing { rests: usize },
 }
@@ -221,13 +236,12 @@ enum Visit {
 async fn visit(page: &Page, screen: &Screen, kind: Visit, number: usize) -> Vec<u32> {
     let startup_only = kind == Visit::Startup;
     let theme = THEMES[number / OVERRUNS_IN_TEN.len() % THEMES.len()];
-    let (frame, late) = (
-        FRAME_INTERVALS_MS[number % FRAME_INTERVALS_MS.len()],
-        OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],
-    );
+    let usual_frame = FRAME_INTERVALS_MS[number % FRAME_INTERVALS_MS.len()];
+    let frame = if kind == Visit::InShortFrames { SHORTEST_INTERVAL_MS } else { usual_frame };
+    let late = OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()];
     let extra = match kind {
         Visit::Startup => WITHHOLD_SECOND_PART.to_owned(),
-        Visit::Election => String::new(),
+        Visit::Election | Visit::InShortFrames => String::new(),
         Visit::Pointing { rests } => format!("const rests = {rests}; {REST_POINTER}"),
     };
     let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {extra} }}") });
