@@ -119,13 +119,13 @@ fn a_slide_shows_its_point_once_and_in_words_that_the_class_knows() {
         };
         let press_until = async |selector: &str| {
             page.wait_for(selector, async |page| {
-                if page.count(selector).await > 0 {
-                    return Some(());
-                }
-                if page.count("[data-playing]").await == 0 {
+                // One query, because the stop could be reached between two, and the key would then leave it.
+                let look = "return [arguments[0], '[data-playing]'].map(it => !!document.querySelector(it))";
+                let [is_there, is_playing]: [bool; 2] = page.eval(look, vec![selector.into()]).await;
+                if !is_there && !is_playing {
                     page.press_key("PageDown").await;
                 }
-                None
+                is_there.then_some(())
             })
             .await;
         };

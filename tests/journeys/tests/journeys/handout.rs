@@ -207,8 +207,7 @@ fn once_the_menu_says_ready_everything_but_the_manual_works_offline() {
         open(&page, &format!("{}?lang=en#case=3", site.address)).await;
         page.wait_for_text("Do you vote for S1?").await;
         open(&page, &format!("{}?lang=en", site.address)).await;
-        page.run_palette_command("find a run that breaks majority-elects").await;
-        page.wait_for_text("This run does without one rule").await;
+        super::one_file::open_the_first_found_run(&page).await;
         assert!(save_from_menu(&page).await.contains("lessons/languages/zh/phrases.txt"));
         drop_file(&page, "raft.jsonl", super::message_log::CLEAN).await;
         page.wait_until("document.querySelector('.message-log')").await;

@@ -90,8 +90,7 @@ fn a_saved_file_is_the_whole_page() {
         keep_a_run(&page, &address).await;
         save_a_picture(&page).await;
         page.wait_until(FREEZES_FOR_PRINT).await;
-        page.run_palette_command("find a run that breaks majority-elects").await;
-        page.wait_for_text("This run does without one rule").await;
+        open_the_first_found_run(&page).await;
         go_to(&page, "case=3").await;
         page.wait_for_text("Do you vote for S1?").await;
         go_to(&page, "logs=1,2/1,3/-").await;
@@ -105,6 +104,14 @@ fn a_saved_file_is_the_whole_page() {
             page.wait_for_text(title).await;
         }
     });
+}
+
+/// Searches in a worker, and opens the first run that it finds. The search for a shorter one can take minutes on a busy machine.
+pub(super) async fn open_the_first_found_run(page: &Page) {
+    page.run_palette_command("find a run that breaks majority-elects").await;
+    let opened = "(document.querySelector('.opens-run')?.click(),
+        document.body.innerText.includes('This run does without one rule'))";
+    page.wait_until(opened).await;
 }
 
 /// Makes a run, and finds it again after a reload and after Back.
