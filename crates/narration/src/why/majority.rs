@@ -5,13 +5,12 @@ use std::collections::BTreeSet;
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
     Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, are_majority,
-    can_save_change, has_left, is_removed, list_learners, may_lead, prospects, reaches_majority,
-    running_server, running_servers, would_win,
+    can_save_change, has_left, is_lost_for_good, is_removed, list_learners, may_lead, prospects,
+    reaches_majority, running_server, running_servers, would_win,
 };
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
 use crate::raft::quorum::majority;
-use crate::raft::rules::Rule;
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{DiskFault, Statement};
@@ -301,11 +300,6 @@ impl Reachability {
         }
         (advice, remedy)
     }
-}
-
-/// Returns whether a server can never start again, because its disk was wiped.
-fn is_lost_for_good(cluster: &Cluster, id: ServerId) -> bool {
-    cluster.machines[&id].disk.wiped && cluster.rules.broken().all(|rule| rule != Rule::NewDiskNewServer)
 }
 
 /// Returns a change of members that gives the leader its majority back; `None` if it has one, or there is no such change.

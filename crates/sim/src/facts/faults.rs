@@ -2,6 +2,7 @@
 
 use super::{has_left, is_member};
 use crate::raft::ServerId;
+use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::settings::Share;
@@ -124,6 +125,11 @@ pub fn is_slow_link(cluster: &Cluster, one: Party, other: Party) -> bool {
             .is_some_and(|own| own.latency.1 > cluster.settings.link.latency.1)
     };
     is_slow(one, other) || is_slow(other, one)
+}
+
+/// Returns whether a server can never start again, because its disk was wiped.
+pub fn is_lost_for_good(cluster: &Cluster, id: ServerId) -> bool {
+    cluster.machines[&id].disk.wiped && cluster.rules.broken().all(|rule| rule != Rule::NewDiskNewServer)
 }
 
 /// Returns whether a server is off, and removed or being removed. It neither joins two sides nor is one.

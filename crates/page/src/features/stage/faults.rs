@@ -14,7 +14,6 @@ use crate::model::action::{Action, ToolAction};
 use crate::model::page::RunPage;
 use crate::model::policy::Owner;
 use crate::model::run::first_setup;
-use crate::raft::rules::Rule;
 use crate::raft::{Micros, ServerId};
 use crate::script::MAX_DURATION;
 use crate::script::presets::LIKE_ETCD;
@@ -113,7 +112,7 @@ fn wiped_disk(page: &RunPage, cluster: &Cluster, id: ServerId) -> Option<Conditi
         return None;
     }
     let text = phrase!("fault.wiped", s = id);
-    Some(if !cluster.rules.keep(Rule::NewDiskNewServer) {
+    Some(if !facts::is_lost_for_good(cluster, id) {
         Condition::of_statements(page, &text, phrase!("fault.start"), &[Statement::Start(id)])
     } else if prospects::is_hopeless(cluster, &|_| true) {
         // A removal needs a majority too.

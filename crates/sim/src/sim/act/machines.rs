@@ -112,7 +112,8 @@ impl Cluster {
         // A clock stops at zero, so it may move by less than it was told to.
         let before = machine.clock.local_time(now);
         machine.clock.jump(by, back, now);
-        machine.clock_jumps += machine.clock.local_time(now).0.wrapping_sub(before.0).cast_signed();
+        let jump = machine.clock.local_time(now).0.wrapping_sub(before.0).cast_signed();
+        machine.clock_jumps = machine.clock_jumps.saturating_add(jump);
         self.set_timer(id);
         Ok(())
     }
