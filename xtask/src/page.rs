@@ -86,8 +86,8 @@ impl Renderer {
 /// Says how long the first build takes. `benches/README.md` has the measurements.
 pub(crate) fn first_build_time(profile: Profile) -> &'static str {
     match profile {
-        Profile::Dev => "about seven minutes the first time, on two slow cores",
-        Profile::Release => "about twenty minutes the first time, on two slow cores",
+        Profile::Dev => "about three minutes the first time, on two cores",
+        Profile::Release => "about eight minutes the first time, on two cores",
     }
 }
 

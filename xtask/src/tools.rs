@@ -40,7 +40,7 @@ pub fn set_up() -> Outcome {
     if is_at_least(&version, &pins.trunk) {
         return Ok(());
     }
-    install("trunk", &pins.trunk, "4 to 7 minutes")
+    install("trunk", &pins.trunk, "about 4 minutes")
 }
 
 /// Returns whether the output of `--version`, such as "trunk 0.22.1", names the minimum version or a later one.

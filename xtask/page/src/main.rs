@@ -1,7 +1,7 @@
 //! Builds the page from `index.html`, once or after every change.
 //!
 //! `index.html` and Trunk's settings say what belongs to the page. This program reads them as Trunk does, so plain
-//! `trunk serve` makes the same page. It exists because it compiles in a minute and Trunk in seven, and because
+//! `trunk serve` makes the same page. It exists because it compiles in a minute and Trunk in four, and because
 //! `cargo install` can run it where no other tool is installed.
 
 mod changes;
