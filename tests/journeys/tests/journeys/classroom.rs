@@ -132,7 +132,9 @@ fn a_slide_shows_its_point_once_and_in_words_that_the_class_knows() {
 
         open("18-in-the-wild", "you-use-it-every-day", "So do Consul").await;
         page.wait_until("!document.querySelector('[data-playing]')").await;
-        assert_eq!(page.text().await.matches("So do Consul").count(), 1);
+        // The region for screen readers, which is outside the app, repeats new text for a moment.
+        let shown: String = page.eval("return document.querySelector('.app').innerText", vec![]).await;
+        assert_eq!(shown.matches("So do Consul").count(), 1);
 
         open("11-crash-and-disk", "a-server-writes-before-it-speaks", "A vote on a slow disk").await;
         press_until(".close-up").await;
