@@ -48,6 +48,9 @@ pub struct Bookmark {
     pub waiting: Vec<String>,
     /// The unfinished text in the command field.
     pub typed: String,
+    /// The entered lines that hadn't ended, such as a long `run until` and those after it. They run from the playhead.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub pending_lines: Vec<String>,
     pub script: Option<ScriptBookmark>,
     pub step: Option<StepBookmark>,
     pub puzzle: Option<PuzzleBookmark>,

@@ -24,6 +24,7 @@ pub enum Job {
     Seek(Moment),
     /// Lets time pass, event by event, for a line of *Commands* that has to look at each event.
     Line {
+        began: Moment,
         /// The time by which the line ends. For `step`, which has none, it is the time reached.
         limit: Time,
     },
@@ -90,7 +91,7 @@ impl Timeline {
 
     /// Returns the limit of an unfinished line; `None` if there is no such line.
     pub(crate) fn line_limit(&self) -> Option<Time> {
-        if let Some(Job::Line { limit }) = self.job { Some(limit) } else { None }
+        if let Some(Job::Line { limit, .. }) = self.job { Some(limit) } else { None }
     }
 
     /// Ends an unfinished line where the playhead is.
@@ -98,8 +99,12 @@ impl Timeline {
         self.job.take_if(|job| matches!(job, Job::Line { .. }));
     }
 
-    /// Returns where the playhead will be once an unfinished seek has arrived.
-    pub(crate) fn destination(&self) -> Moment {
+    /// Returns the moment at which the run would open again. An unfinished seek has arrived there. An unfinished line begins
+    /// again there, because it may count events from its beginning.
+    pub(crate) fn reopening_moment(&self) -> Moment {
+        if let Some(Job::Line { began, .. }) = self.job {
+            return began;
+        }
         self.seek_target().unwrap_or_else(|| self.player.moment())
     }
 

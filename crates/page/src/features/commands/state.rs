@@ -12,7 +12,7 @@ use crate::features::commands::queue::state::{Waiting, WaitingId};
 use crate::features::commands::transcript::state::Transcript;
 use crate::model::layout::Tool;
 use crate::raft::{ServerId, Time};
-use crate::recording::Author;
+use crate::recording::{Author, Moment};
 use crate::script::Line;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
@@ -178,10 +178,12 @@ impl Commands {
         !self.postponed.is_empty()
     }
 
-    /// Returns the postponed lines as a text for the field.
-    pub(crate) fn print_postponed(&self) -> String {
-        let lines = self.postponed.iter().flat_map(|it| &it.lines);
-        Vec::from_iter(lines.map(|line| line.text.as_str())).join("\n")
+    /// Returns the entered lines that haven't ended: the one that lets time pass, and the postponed ones.
+    pub(crate) fn list_pending_lines(&self, timeline: &Timeline) -> Vec<String> {
+        let unfinished =
+            self.unfinished.iter().filter(|_| timeline.line_limit().is_some()).map(|it| &it.text);
+        let postponed = self.postponed.iter().flat_map(|it| &it.lines).map(|line| &line.text);
+        unfinished.chain(postponed).cloned().collect()
     }
 
     /// Returns whether nothing is left to run.
@@ -230,6 +232,7 @@ pub(super) struct RunningCommand {
     pub author: Author,
     /// The lines that are left: any number of statements, or one other line.
     pub lines: Vec<Line>,
+    pub began: Moment,
     pub slot: Slot,
     pub statements: Vec<Statement>,
     pub has_passed_time: bool,

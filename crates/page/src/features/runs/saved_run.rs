@@ -19,9 +19,9 @@ pub fn write(run: &Run) -> String {
     capture(run).to_file()
 }
 
-/// Returns all that is stored of a run. An unfinished seek counts as arrived, so that it goes on when the run is opened.
+/// Returns all that is stored of a run.
 pub fn capture(run: &Run) -> SavedRun {
-    let now = run.timeline.destination();
+    let now = run.timeline.reopening_moment();
     let open = SavedBranch {
         recording: run.timeline.player().recording().clone(),
         end: run.timeline.latest().max(now.at),

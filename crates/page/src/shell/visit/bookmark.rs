@@ -7,6 +7,7 @@ use crate::examples::scenarios::Scenario;
 use crate::features::branches;
 use crate::features::branches::notes::open_story;
 use crate::features::branches::state::BranchAction;
+use crate::features::commands::console::pasting;
 use crate::features::compare;
 use crate::features::figure_2;
 use crate::features::history;
@@ -91,13 +92,9 @@ fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
     let is_in_real_past = matches!(page.role, Role::Live)
         && run.timeline.player().recording().is_real()
         && !run.timeline.tracks_real_time();
-    let Moment { at, after } = run.timeline.destination();
+    let Moment { at, after } = run.timeline.reopening_moment();
     Bookmark {
-        typed: if bookmark.typed.is_empty() {
-            run.commands.print_postponed()
-        } else {
-            bookmark.typed.clone()
-        },
+        pending_lines: run.commands.list_pending_lines(&run.timeline),
         run_name: run.name.clone(),
         run: has_run.then(|| saved_run::write(run)),
         is_saved: has_run && autosave::needs_saving(page),
@@ -290,7 +287,7 @@ fn restore_playhead(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Boo
         branches::change(run, role, cx, BranchAction::Open(branch));
         let now = Moment { at, after };
         let latest = latest.max(run.timeline.latest());
-        if (now, latest) != (run.timeline.destination(), run.timeline.latest()) {
+        if (now, latest) != (run.timeline.reopening_moment(), run.timeline.latest()) {
             run.timeline.restore(now, latest);
         }
     } else {
@@ -358,6 +355,11 @@ fn restore_screen(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Bookm
     // The visitor may have typed while the place was loading.
     if cx.screen.field.input.is_empty() {
         Rc::make_mut(&mut cx.screen.field).type_in(bookmark.typed.clone());
+    }
+    if !bookmark.pending_lines.is_empty() {
+        // If the run opens at another time, the lines go back into the field.
+        let at = bookmark.playhead.map(|playhead| playhead.at);
+        pasting::postpone(&mut run.commands, bookmark.pending_lines.clone(), at);
     }
     if let Some(view) = &bookmark.view {
         restore_view(run, role, cx, view);

@@ -216,7 +216,7 @@ fn run_parsed(
             other => other.to_string(),
         };
         if run.timeline.line_limit().is_some() {
-            pasting::postpone_line(&mut run.commands, text);
+            pasting::postpone(&mut run.commands, vec![text], None);
         } else {
             result = result.and(run_command(run, role, cx, &text, &text, vec![line], exact));
         }
@@ -239,6 +239,7 @@ fn run_command(
         spelling: spelling.into(),
         author,
         lines,
+        began: run.timeline.player().moment(),
         slot: run.commands.find_end_of_output(&run.timeline),
         statements: Vec::new(),
         has_passed_time: false,
@@ -275,7 +276,7 @@ fn run_slice(
     let Some(done) = done else { return Ok(()) };
     if let Ok(Done::Unfinished(rest)) = done {
         let limit = time::find_limit(&rest, run.timeline.player().now());
-        run.timeline.set_job(Some(Job::Line { limit }));
+        run.timeline.set_job(Some(Job::Line { began: command.began, limit }));
         run.commands.unfinished = Some(Rc::new(RunningCommand { lines: vec![rest], ..command }));
         return Ok(());
     }

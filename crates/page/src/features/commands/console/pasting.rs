@@ -19,6 +19,7 @@ use crate::model::activity::Role;
 use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;
 use crate::model::run::Run;
+use crate::raft::Time;
 use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
 use crate::script::{Error, Line};
@@ -240,26 +241,20 @@ pub(crate) fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, entrance:
         }
     }
     if let Some(mistake) = mistake {
-        run.commands.postponed = texts;
-        let text = [run.commands.print_postponed(), cx.screen.field.input.clone()].join(
-            "
-",
-        );
+        let lines = texts.iter().flat_map(|it| &it.lines).map(|line| line.text.as_str());
+        let text = Vec::from_iter(lines.chain([cx.screen.field.input.as_str()])).join("\n");
         run.commands.postponed.clear();
         keep(&mut run.commands, cx, text.trim_end().into(), mistake);
     }
 }
 
-/// Lets a line wait for the unfinished one, which the same text stands for.
-pub(crate) fn postpone_line(commands: &mut Commands, text: String) {
-    let lines = vec![PlannedLine { number: 1, part: 0, text, note: None }];
-    let progress = PasteProgress { row_count: 1, command_count: 1, ..PasteProgress::default() };
-    commands.postponed.push(Rc::new(PostponedLines {
-        lines,
-        at: None,
-        progress,
-        step_scope: StepScope::Empty,
-    }));
+/// Lets lines wait until the playhead has arrived at a time, or with `None` until the unfinished line has succeeded.
+pub(crate) fn postpone(commands: &mut Commands, texts: Vec<String>, at: Option<Time>) {
+    let count = texts.len();
+    let lines = (1..).zip(texts).map(|(number, text)| PlannedLine { number, part: 0, text, note: None });
+    let progress = PasteProgress { row_count: count, command_count: count, ..PasteProgress::default() };
+    let postponed = PostponedLines { lines: lines.collect(), at, progress, step_scope: StepScope::Empty };
+    commands.postponed.push(Rc::new(postponed));
 }
 
 /// Runs lines until one fails, and returns its position. The lines that meet a far seek are postponed.

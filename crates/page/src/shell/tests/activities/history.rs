@@ -232,3 +232,24 @@ fn a_long_run_that_is_left_on_its_way_goes_on_after_back() {
     }
     assert_eq!(tab.model.run().timeline.now(), end);
 }
+
+#[test]
+fn a_long_line_that_is_left_ends_where_it_would_have_and_the_next_line_runs() {
+    let play = |is_left: bool| {
+        let mut tab = Tab::open("");
+        run(&mut tab, "run until sent count>=25000 within 400s; kill S5");
+        for _ in 0..if is_left { 2 } else { 0 } {
+            assert!(tab.model.run().timeline.is_seeking_far());
+            tab.click_link("#logs=1/1/1");
+            tab.go_back();
+        }
+        while tab.model.run().timeline.job().is_some() {
+            tab.send(Msg::Frame(16_000.0));
+        }
+        let acts = tab.model.run().timeline.player().recording().acts.iter();
+        Vec::from_iter(acts.map(|act| (act.at, act.statement.to_string())))
+    };
+    let undisturbed = play(false);
+    assert_eq!(undisturbed.last().unwrap().1, "kill S5");
+    assert_eq!(play(true), undisturbed);
+}
