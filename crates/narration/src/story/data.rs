@@ -510,16 +510,25 @@ fn lines_of(
             && !holders.is_empty()
             && holders.iter().all(|id| holds_lost_write(cluster, *id, key))
     };
-    // With a rule off, the newest store can lack a key that nobody has deleted.
-    let has_rival =
-        versions.iter().skip(1).any(|it| Some(it.store.applied()) == newest || is_lost(&it.holders));
     let is_sound = !cluster.committed().is_suspect() && !cluster.rules.are_modified();
     let ahead = versions.first().and_then(|version| version.holders.first().copied()).filter(|_| !is_sound);
-    let line = |(nth, Version { record, store, holders }): (usize, Version)| {
-        let is_outdated = nth > 0
-            && Some(store.applied()) != newest
-            && !is_lost(&holders)
-            && ahead.is_none_or(|ahead| holders.iter().all(|id| only_lags(cluster, *id, ahead)));
+    let is_outdated = |Version { store, holders, .. }: &Version| {
+        Some(store.applied()) != newest
+            && !is_lost(holders)
+            && ahead.is_none_or(|ahead| holders.iter().all(|id| only_lags(cluster, *id, ahead)))
+    };
+    // The newest store has removed a key only if it once had the other stores' values. With a rule off, it may not have.
+    let is_removal = versions.iter().skip(1).all(is_outdated);
+    let mut lines: Vec<DataLine> = Vec::new();
+    for (nth, version) in versions.into_iter().enumerate() {
+        if version.record.is_none() && (nth > 0 || !is_removal) {
+            continue;
+        }
+        let is_outdated = is_outdated(&version);
+        let Version { record, store, holders } = version;
+        let repeats_value = record.is_some_and(|own| {
+            records.iter().take_while(|it| !std::ptr::eq(**it, own)).any(|it| it.value == own.value)
+        });
         let is_lagging = is_outdated && sight.names_lag && !sight.is_quiz;
         let age = match nth {
             _ if is_lost(&holders) && record.is_some() => Some(phrase!("data.lost.value")),
@@ -527,7 +536,8 @@ fn lines_of(
                 Some(phrase!("data.expired"))
             }
             0 => record.is_none().then(|| phrase!("data.deleted")),
-            _ if !is_outdated => Some(phrase!("data.other")),
+            _ if repeats_value && !is_lagging && !sight.is_quiz => Some(phrase!("data.other.deadline")),
+            _ if !is_outdated => (!lines.is_empty()).then(|| phrase!("data.other")),
             _ => (!sight.is_quiz && !is_lagging).then(|| phrase!("data.old")),
         };
         let wait = holders.is_empty().then(|| phrase!("data.only_saved"));
@@ -550,22 +560,18 @@ fn lines_of(
         }
         let remark: Vec<String> =
             [lack, age, wait, kind, time, stall].iter().flatten().map(Phrase::to_string).collect();
-        DataLine {
+        let is_old = !lines.is_empty();
+        lines.push(DataLine {
             key: key.to_vec(),
             value,
             remark: remark.join(", "),
-            is_old: nth > 0,
+            is_old,
             is_lagging,
             holders,
             countdown,
-        }
-    };
-    versions
-        .into_iter()
-        .enumerate()
-        .filter(|(nth, version)| *nth == 0 && !has_rival || version.record.is_some())
-        .map(line)
-        .collect()
+        });
+    }
+    lines
 }
 
 fn kind(value: &Contents) -> Option<Phrase> {

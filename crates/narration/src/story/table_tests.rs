@@ -129,6 +129,24 @@ fn a_value_that_another_leader_wrote_is_not_old() {
     assert_eq!(newest_write.remark, "other value");
 }
 
+/// Lets S1 and S2 both lead and save, each on its own side.
+const RIVALS: &str = "break majority-commits\npartition S1 | S2 S3\ntimeout S2\nsettle";
+
+#[test]
+fn a_key_that_only_one_of_two_leaders_wrote_has_one_plain_line() {
+    let cluster = after(&format!("{RIVALS}\nSET y 1 @S2\nsettle\nbeat S2\nsettle\nc2: SET x 3 @S1\nsettle"));
+    assert_eq!(data(&cluster, &lines(9))[1..], ["y=1 () S2 S3", "x=3 () S1"]);
+    assert!(Data::of(&cluster, true, &lines(9)).lines.iter().all(|line| !line.is_old));
+}
+
+#[test]
+fn equal_values_with_different_deadlines_say_so() {
+    let cluster = after(&format!(
+        "{RIVALS}\nSET a 1 TTL 9s @S2\nsettle\nbeat S2\nsettle\nc2: SET a 1 TTL 5s @S1\nsettle"
+    ));
+    assert_eq!(data(&cluster, &lines(9))[1..], ["a=1 (9 s left) S2 S3", "a=1 (other deadline, 5 s left) S1"]);
+}
+
 #[test]
 fn old_and_deleted_values_get_a_line_of_their_own() {
     let cluster = after(&format!("SET x 1\nSET y 1\n{HEARD}\npartition S1 S2 | S3\nSET x 2\nDEL y\n{HEARD}"));
