@@ -240,10 +240,10 @@ fn lacks_latest_write(
     writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(log_of(&cluster.machines[&id]), *latest))
 }
 
-/// Describes the stores that are not up to date. `unapplied` has the number of saved writes that each of them hasn't
-/// applied, and `lacking` the servers that don't even have all of those in their logs.
-fn describe_lag(unapplied: &BTreeMap<ServerId, u64>, lacking: &[ServerId]) -> Phrase {
-    let mut named = unapplied.clone();
+/// Describes the stores that are not up to date. For the servers in `lacking`, `lags` has the number of saved writes that
+/// their logs lack. For the others, it has the number that they haven't applied.
+fn describe_lag(lags: &BTreeMap<ServerId, u64>, lacking: &[ServerId]) -> Phrase {
+    let mut named = lags.clone();
     named.retain(|id, _| lacking.is_empty() || lacking.contains(id));
     let most = named.values().copied().max().unwrap_or_default();
     let n = named.len();
@@ -255,7 +255,7 @@ fn describe_lag(unapplied: &BTreeMap<ServerId, u64>, lacking: &[ServerId]) -> Ph
         (false, true) => phrase!("data.behind", who = who, n = n, count = count, writes = most),
         (false, false) => phrase!("data.behind.up_to", who = who, count = count),
     };
-    let others = Vec::from_iter(unapplied.keys().copied().filter(|id| !named.contains_key(id)));
+    let others = Vec::from_iter(lags.keys().copied().filter(|id| !named.contains_key(id)));
     match others.len() {
         0 => verdict,
         n => phrase!("data.behind.and_unapplied", behind = verdict, who = name_or_count(&others), n = n),
@@ -292,7 +292,7 @@ impl Stores<'_> {
             // Where the writes can't be read, count revisions instead. An expiry is a revision too.
             unapplied(store).max(first.revision().saturating_sub(store.revision()) + unapplied(first))
         };
-        let behind: BTreeMap<ServerId, u64> =
+        let mut behind: BTreeMap<ServerId, u64> =
             self.all.iter().map(|(id, store)| (*id, lag(store))).filter(|(_, lag)| *lag > 0).collect();
         if behind.is_empty() {
             // Without a write, only an expiry makes a revision.
@@ -307,6 +307,13 @@ impl Stores<'_> {
         // has nothing to apply.
         let lacks_write = |id: &ServerId| lacks_latest_write(cluster, saved, writes, *id);
         let lacking = Vec::from_iter(behind.keys().copied().filter(lacks_write));
+        for (id, lag) in behind.iter_mut().filter(|(id, _)| lacking.contains(id)) {
+            let log = log_of(&cluster.machines[id]);
+            // A log that has one write has all earlier ones too.
+            if let Some(missing) = writes.iter().position(|(index, _)| saved.is_saved_in(log, *index)) {
+                *lag = missing as u64;
+            }
+        }
         (Agreement::Behind, describe_lag(&behind, &lacking))
     }
 

@@ -168,6 +168,8 @@ fn the_verdict_counts_only_writes_and_only_servers_that_are_up() {
     assert_eq!(verdict(&format!("kill S3\nSET x 1\n{HEARD}")), "The two that are up agree");
     assert_eq!(verdict("kill S2\nkill S3"), "S1 holds no data");
     assert_eq!(verdict("SET x 1\nsettle\nkill S2\nkill S3"), "Only S1 is up");
+    let missed = "SET x 1\nsettle\nkill S3\nSET x 2\nsettle\nstart S3";
+    assert_eq!(verdict(missed), "S3 is one write behind; S2 has yet to apply", "S3's log has x = 1");
     let restarted = "SET x 1\nsettle\nkill S1\nstart S1";
     assert_eq!(verdict(restarted), "3 servers have one write to apply");
 }

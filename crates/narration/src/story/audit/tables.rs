@@ -139,7 +139,7 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
             let (mut named, mut others) = (behind.clone(), behind);
             named.retain(|id| most_lacking.is_none() || count_lacking(id) > 0);
             others.retain(|id| !named.contains(id));
-            let most = named.iter().map(|id| lag(stores[id])).max().unwrap_or(1);
+            let most = most_lacking.or(named.iter().map(|id| lag(stores[id])).max()).unwrap_or(1);
             let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
             let keys = match most_lacking {
                 Some(_) => ["data.behind", "data.behind.up_to"],
