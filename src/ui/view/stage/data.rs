@@ -320,7 +320,7 @@ fn draw_holders(line: &DataLine, data: &Data, is_slide: bool) -> Html {
         && reason.is_empty()
         && !is_slide
     {
-        return html! { <span class="holders">{ phrase!("log.line.only", servers = names).to_string() }</span> };
+        return html! { <span class="holders">{ phrase!("data.holders", servers = names).to_string() }</span> };
     }
     let draw =
         |(names, reason): &(String, String)| html! { <span><b>{ names }</b>{ " " }{ reason }{ " " }</span> };
