@@ -134,7 +134,9 @@ impl Data {
         let (agreement, verdict) = match stray {
             Some((id, _)) if has_lost => (Agreement::Disagree, phrase!("data.lost", s = id)),
             Some((id, other)) => (Agreement::Disagree, phrase!("data.stray", s = id, other = other)),
-            None if has_lost && !is_divided => (Agreement::Disagree, phrase!("data.lost.entry")),
+            None if has_lost && !is_divided => {
+                (Agreement::Disagree, phrase!("data.lost.entry", n = lost_entries(cluster).len().max(1)))
+            }
             None => stores.judge(cluster, &saved, &writes, &down),
         };
         let has_conflict = stray.is_some() || is_divided;

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use super::data::{Agreement, Data, Sight};
 use super::writes::{describe_loss, recent_calls};
-use crate::check::{Invariant, Violation};
+use crate::check::{Finding, Invariant, Violation};
 use crate::facts::{self, Freshness, Reply, find_rival_commits, lost_entries};
 use crate::raft::log::Payload;
 use crate::raft::server::Server;
@@ -203,6 +203,15 @@ fn describe(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Phras
         (Invariant::StateMachineSafety, &[a, b], Some(index)) => Some(match a == b {
             true => phrase!("harm.reapplied", s = a, index = index),
             false if !shows_in_data(cluster) => phrase!("harm.differ.unseen", a = a, b = b, index = index),
+            // The entry itself may be the same on both, after earlier ones that differed.
+            false
+                if matches!(
+                    violation.finding,
+                    Finding::StatesDiffer { .. } | Finding::ResultsDiffer { .. }
+                ) =>
+            {
+                phrase!("harm.differ.data", a = a, b = b, index = index)
+            }
             false => phrase!("harm.differ", a = a, b = b, index = index),
         }),
         (Invariant::CommittedStays, &[s], Some(index)) => Some(phrase!("harm.early", s = s, index = index)),

@@ -5,6 +5,7 @@ use super::log::{Label, LogCell, LogLine, LogTable, Note, Purpose, Room, list_no
 use super::pointing::Pointing;
 use super::tallies::Tallies;
 use super::tests::cluster;
+use crate::check::Invariant;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
 
@@ -144,7 +145,8 @@ fn equal_values_with_different_deadlines_say_so() {
     let cluster = after(&format!(
         "{RIVALS}\nSET a 1 TTL 9s @S2\nsettle\nbeat S2\nsettle\nc2: SET a 1 TTL 5s @S1\nsettle"
     ));
-    assert_eq!(data(&cluster, &lines(9))[1..], ["a=1 (9 s left) S2 S3", "a=1 (other deadline, 5 s left) S1"]);
+    let remarks = Data::of(&cluster, true, &lines(9)).lines.into_iter().map(|line| line.remark);
+    assert_eq!(Vec::from_iter(remarks), ["9 s left", "other deadline, 5 s left"]);
 }
 
 #[test]
@@ -429,6 +431,31 @@ fn a_write_stays_lost_when_another_gets_its_index_and_term() {
     let cluster = after(&format!("{again}\nsettle"));
     assert_eq!(log(&cluster, ROOM)[0], "S1 []a [y = 2]a");
     assert_eq!(super::narrate(&cluster).headline, "x = 1 was saved, and then lost.");
+}
+
+#[test]
+fn several_lost_writes_are_not_reported_as_one() {
+    let cluster = after("kill S3\nSET x 1\nsettle\nSET y 2\nsettle\nkill S1\nkill S2\nwipe S1\nwipe S2");
+    assert_eq!(super::narrate(&cluster).headline, "Several saved writes were lost, including y = 2.");
+    assert_eq!(data(&cluster, &lines(9))[0], "Saved entries are lost");
+}
+
+#[test]
+fn an_entry_that_is_the_same_everywhere_is_not_blamed_for_different_data() {
+    let script = format!(
+        "{ELECTED}\n{RIVALS}\nc2: SET x 3 @S1\nsettle\nSET y 1 @S2\nsettle\nheal\nbeat S2\nsettle\ntimeout S3\nsettle\nbeat S3\nsettle"
+    );
+    let player = crate::fixture::play(&script);
+    let checked = player.checked();
+    let violations = checked.witness.violations();
+    let at_shared_entry = violations
+        .iter()
+        .find(|it| it.index == Some(Index(4)) && it.invariant == Invariant::StateMachineSafety)
+        .expect("all apply S3's no-op");
+    assert_eq!(
+        super::harm::describe_violation(&checked.cluster, at_shared_entry, player.events()),
+        "S3 and S1 had different data when they reached entry 4."
+    );
 }
 
 #[test]

@@ -124,17 +124,28 @@ pub(super) fn describe_previous_write(cluster: &Cluster, scene: &Scene) -> Optio
     (!is_over).then(|| describe_outcome(cluster, scene, &Trace::of(cluster, client, call)))
 }
 
-/// Says that a committed entry is lost, and names it if it is a write.
+/// Says that committed entries are lost, and names the latest write among them.
 pub(super) fn describe_loss(cluster: &Cluster) -> Phrase {
+    let mut latest = None;
     for entry in facts::lost_entries(cluster).iter().rev() {
         if let Payload::Command(bytes) = &entry.payload
             && let Ok((request, _)) = decode_command(bytes)
             && !request.command.reads_only()
         {
-            return phrase!("story.lost.write", what = name_lost_briefly(&request.command));
+            // A repeated request has several entries, but is one write.
+            match latest {
+                None => latest = Some((entry.request(), name_lost_briefly(&request.command))),
+                Some((named, what)) if named != entry.request() => {
+                    return phrase!("story.lost.writes", what = what);
+                }
+                Some(_) => {}
+            }
         }
     }
-    phrase!("story.lost")
+    match latest {
+        Some((_, what)) => phrase!("story.lost.write", what = what),
+        None => phrase!("story.lost"),
+    }
 }
 
 /// Says what became of a write. Only a lost or refused one is "not saved" without a "yet".

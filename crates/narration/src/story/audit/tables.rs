@@ -50,7 +50,7 @@ pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration)
     let is_reported = || {
         let Narration { headline, verdict, meaning, .. } = narrate();
         (verdict + &meaning).contains(phrase!("story.lost").text())
-            && says(&headline, &["story.lost", "story.lost.write", "harm.lost"], &[])
+            && says(&headline, &["story.lost", "story.lost.write", "story.lost.writes", "harm.lost"], &[])
             && Data::of(facts.cluster, true, &Sight::default()).agreement == Agreement::Disagree
     };
     require(facts.record.committed_terms.iter().all(is_kept) || is_reported(), || {
