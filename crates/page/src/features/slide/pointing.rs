@@ -8,18 +8,23 @@ use crate::lesson::data::{AnswerMethod, Part};
 use crate::lesson::html::plain_text;
 use crate::lesson::view::{Reading, ViewBlock};
 use crate::model::page::RunPage;
+use crate::raft::rules::Rule;
 use crate::sim::statement::ClientId;
 use crate::story::harm::HarmCard;
 use crate::story::pointing::{Detail, Pointing};
 use crate::words::language::{phrase, scenario_text};
 
-/// Returns what the current stop points at. Free play and a "what if" point at nothing.
+/// Returns what the current stop points at. Free play and a "what if" name nothing.
 pub fn of(page: &RunPage) -> Pointing {
     let mut pointing = match page.lesson() {
         Some(lesson) => of_step(page, lesson),
         None if notes::are_told(page) => of_story(page),
-        None => return Pointing::default(),
+        None => Pointing::default(),
     };
+    // Without this rule, a server acknowledges entries that aren't on its disk, so its log alone would mislead.
+    if !page.run.timeline.frame().cluster.rules.keep(Rule::PersistEntries) {
+        pointing.add_details([Detail::Disks]);
+    }
     if let Some(place) = find_harm(page).and_then(|harm| harm.place) {
         pointing.add_harm(place);
     }

@@ -152,3 +152,14 @@ fn the_console_goes_to_turning_points_of_a_kind() {
     assert!(run_command_line(&mut model, "go end") && model.run().timeline.now() == end);
     assert!(!run_command_line(&mut model, "go nowhere"));
 }
+
+#[test]
+fn disks_are_shown_while_servers_acknowledge_unwritten_entries() {
+    use crate::features::slide::pointing;
+    use crate::story::pointing::Detail;
+
+    let (mut model, _) = with_a_leader();
+    assert!(!pointing::of(&model.run_page()).asks_for(Detail::Disks));
+    run_command_line(&mut model, "break persist-entries");
+    assert!(pointing::of(&model.run_page()).asks_for(Detail::Disks));
+}
