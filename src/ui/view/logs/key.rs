@@ -65,7 +65,7 @@ fn list_urgent(table: &LogTable, room: Room) -> Vec<Item> {
         return items;
     }
     items.push(explain_box("committed", &phrase!("log.saved")));
-    items.push(explain_box("stored", &phrase!("log.unsaved")));
+    items.push(explain_box("stored", &phrase!("log.key.hollow")));
     items.extend(room.has_knowledge.then(explain_knowledge));
     items.push(explain_terms());
     items

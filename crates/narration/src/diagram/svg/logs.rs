@@ -48,7 +48,7 @@ impl Holdings<'_> {
     pub(super) fn draw_final_logs(&self, room: LogRoom) -> (String, i32) {
         let (logs, width) = self.draw_logs(room);
         let (title, top) = (phrase!("diagram.logs").text(), self.figure.style.clients_at);
-        let key = format!("{}: {}", phrase!("diagram.key.hollow"), phrase!("log.unsaved"));
+        let key = format!("{}: {}", phrase!("diagram.key.filled"), phrase!("log.saved"));
         let heading = text(room.left, top - 22, title, self.paint.ink, BOLD)
             + &text(room.left, top - 4, &key, self.paint.grey, SMALL);
         if width == 0 {
@@ -89,7 +89,7 @@ impl Holdings<'_> {
                 r#"text-anchor="end" font-weight="600""#,
             )
         };
-        let key = format!("{}: {}", phrase!("diagram.key.hollow"), phrase!("log.unsaved"));
+        let key = format!("{}: {}", phrase!("diagram.key.filled"), phrase!("log.saved"));
         let width = data_end.map_or(width, |end| end - left);
         // When the rows are close together, the log's indexes are drawn where the key would be.
         let has_key = self.figure.style.row_distance >= 54 && small_width_of(&key) <= width;
