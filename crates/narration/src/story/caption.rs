@@ -1,5 +1,6 @@
 //! The sentence about one event, in the selected wording and with what only the cluster's state can add to it.
 
+use super::commands::cut_to;
 use super::sides::sides;
 use super::voters::describe_joint_event;
 use crate::facts::{self, ChangeState, Majority, Reply};
@@ -11,12 +12,15 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Party, Statement};
+use crate::store::shown;
 use crate::why::defeats;
 use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{self, Sentence, join_sentences};
 
 /// The longest list of settings that fits into a sentence on the card.
 const MAX_SETTINGS_CHARS: usize = 100;
+/// The length to which a request is cut in the sentence about its answer.
+const MAX_REQUEST_CHARS: usize = 32;
 
 /// Describes an event. `before` are the events before it, and `is_latest` says whether `cluster` is the state right
 /// after the event, and not a later one.
@@ -37,7 +41,7 @@ pub fn describe_event(cluster: &Cluster, before: &[Event], event: &Event, is_lat
 
 fn describe_with_state(cluster: &Cluster, event: &Event, is_latest: bool) -> Option<Phrase> {
     describe_split(cluster, event)
-        .or_else(|| describe_timeout(cluster, event))
+        .or_else(|| describe_ended_call(cluster, event))
         .or_else(|| describe_confirmation(cluster, event).filter(|_| is_latest))
 }
 
@@ -84,14 +88,21 @@ fn describe_split(cluster: &Cluster, event: &Event) -> Option<Phrase> {
         .then(|| phrase!("act.split", how = words::act(&Statement::Partition(groups)).text))
 }
 
-/// Describes a client that stops waiting.
-fn describe_timeout(cluster: &Cluster, event: &Event) -> Option<Phrase> {
+/// Describes a client that gets its answer or stops waiting. An answer names its request, because the picture may already
+/// show the client's next one.
+fn describe_ended_call(cluster: &Cluster, event: &Event) -> Option<Phrase> {
     let EventDetail::Closed { client, sequence, .. } = words::main_news(event)? else { return None };
     let call = cluster.clients.get(client)?.call(*sequence)?;
-    matches!(Reply::of(call), Reply::TimedOut(_)).then(|| match call.operation.command.reads_only() {
-        true => phrase!("closed.timed_out.read", c = *client),
-        false => phrase!("closed.timed_out", c = *client),
-    })
+    let command = &call.operation.command;
+    match Reply::of(call) {
+        Reply::Answered(response, _) => {
+            let request = cut_to(&shown::command(command), MAX_REQUEST_CHARS);
+            Some(phrase!("closed.answered.request", c = *client, request = request, response = response))
+        }
+        Reply::TimedOut(_) if command.reads_only() => Some(phrase!("closed.timed_out.read", c = *client)),
+        Reply::TimedOut(_) => Some(phrase!("closed.timed_out", c = *client)),
+        Reply::Awaited | Reply::NotLeader | Reply::Busy | Reply::ServerUnsure => None,
+    }
 }
 
 /// Describes an acknowledgement that counts for a waiting read, but doesn't complete its majority.

@@ -44,7 +44,11 @@ pub fn weight(event: &Event) -> Weight {
 fn is_turning_point(statement: &Statement) -> bool {
     matches!(
         statement,
-        Statement::Partition(_) | Statement::Cut(_) | Statement::Heal(_) | Statement::Break(_)
+        Statement::Partition(_)
+            | Statement::Cut(_)
+            | Statement::Heal(_)
+            | Statement::Break(_)
+            | Statement::Wipe(_)
     )
 }
 

@@ -101,7 +101,7 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
         Note::LearnersStay { learners } => {
             phrase!("learners.stay", s = s, learners = Slot::list(learners), n = learners.len())
         }
-        Note::ReadWaits { why, index } => phrase!("read.waits", s = s, index = *index, rule = *why),
+        Note::ReadWaits { why, .. } => phrase!("read.held", s = s, rule = *why),
         Note::RequestRefused { why } => refusal::describe_request(s, *why),
         Note::TransferStarted { to } => phrase!("transfer.started", s = s, to = *to),
         Note::LeaseGivenUp => phrase!("lease.given_up", s = s),

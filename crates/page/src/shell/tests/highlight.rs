@@ -163,3 +163,10 @@ fn disks_are_shown_while_servers_acknowledge_unwritten_entries() {
     run_command_line(&mut model, "break persist-entries");
     assert!(pointing::of(&model.run_page()).asks_for(Detail::Disks));
 }
+
+#[test]
+fn a_wiped_disk_replaces_the_crash_that_it_had_survived() {
+    let player = crate::fixture::play("timeout S1\nrun 100ms\nkill S2\nwipe S2\nrun 100ms");
+    let event = crate::timeline::caption::most_important(player.events()).unwrap();
+    assert_eq!(words::caption(event).text, "S2 loses its disk.");
+}

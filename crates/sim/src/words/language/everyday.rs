@@ -25,7 +25,7 @@ pub(super) const VERSIONS: &[&str] = &[
     "plain.no_majority",
     "plain.own_entries.kept",
     "plain.payload.noop",
-    "plain.read.waits",
+    "plain.read.held",
     "plain.request.busy",
     "plain.snapshot.ignored",
     "plain.stepped_down.removed",

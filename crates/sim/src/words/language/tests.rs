@@ -138,8 +138,8 @@ fn a_translation_falls_back_on_english() {
     check(phrase!("count.entries", n = 1usize), "1 Eintrag");
     check(phrase!("count.entries", n = 0usize), "0 Einträge");
     check(
-        phrase!("read.waits", s = "S1", index = 4u64, rule = Rule::OneVoteATerm),
-        "S1 holds back a read at index 4: höchstens eine Stimme je Amtszeit.",
+        phrase!("read.held", s = "S1", rule = Rule::OneVoteATerm),
+        "S1 holds back a read: höchstens eine Stimme je Amtszeit.",
     );
     check(phrase!("goes_on", s = "S1"), "S1 resumes.");
 }
