@@ -192,7 +192,11 @@ RunClaim::Closed { client: id, asked: server, outcome: claimed, .. } => details.
         match claim {
             AsksForVotes { is_pre: false } => has_new_term && after.voted_for == Some(id),
             AsksForVotes { is_pre: true } => matches!(after.role, Role::PreCandidate { .. }) || has_new_term,
-            GrantsVote { candidate, is_pre: false } => after.voted_for == Some(candidate),
+            // The voter may have reached a later term while its vote waited for the disk.
+            GrantsVote { candidate, is_pre: false } => self.event.sent().any(|packet| {
+                matches!(packet.message(), Some(Message::RequestVoteReply(reply))
+                    if reply.vote_granted && (after.voted_for == Some(candidate) || after.current_term > reply.term))
+            }),
             GrantsVote { candidate, is_pre: true } => {
                 let own_end = (after.log.last_term(), after.log.last_index());
                 self.vote_request(id, candidate)

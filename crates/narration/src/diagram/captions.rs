@@ -206,6 +206,7 @@ impl Writer<'_> {
             }
             EventDetail::Stalled { server, paused: true } => Claim::Machine(*server, MachineClaim::Paused),
             EventDetail::Stalled { server, paused: false } => Claim::Machine(*server, MachineClaim::Resumes),
+            EventDetail::Sent(packet) if let Some(vote) = self.read_vote(packet) => vote,
             EventDetail::Sent(packet)
                 if step.sent.iter().any(|(post, is_notable)| post.id == packet.id && *is_notable) =>
             {
@@ -245,6 +246,16 @@ impl Writer<'_> {
         })
     }
 
+    /// Returns the claim for a vote that leaves its voter; `None` for any other message. A vote that still waits for the
+    /// disk gets no label, because a crash would undo it.
+    fn read_vote(&self, packet: &Packet) -> Option<Claim> {
+        let (Party::Server(voter), Party::Server(candidate)) = (packet.from, packet.to) else { return None };
+        let is_vote = matches!(packet.message()?, Message::RequestVoteReply(reply) if reply.vote_granted);
+        let is_handmade = matches!(self.event.user_statement(), Some(Statement::Send(_)));
+        (is_vote && packet.copy_of.is_none() && !is_handmade)
+            .then_some(Claim::Leadership(voter, LeadershipClaim::GrantsVote { candidate, is_pre: false }))
+    }
+
     fn read_leadership_note(&self, id: ServerId, note: &Note) -> Option<Claim> {
         use LeadershipClaim::*;
         let host = self.cluster.machines[&id].host.as_ref();
@@ -254,7 +265,7 @@ impl Writer<'_> {
             Note::PreVoteStarted { .. } => AsksForVotes { is_pre: true },
             Note::TransferOrdered { .. } => HandsOver,
             Note::TransferGivenUp { .. } => GivesUpHandover,
-            Note::VoteGranted { to, pre, .. } => GrantsVote { candidate: to, is_pre: pre },
+            Note::VoteGranted { to, pre: true, .. } => GrantsVote { candidate: to, is_pre: true },
             Note::VoteDenied { to, why: Denial::LeaderNear, .. } if leads => {
                 DeniesVoteAsLeader { candidate: to }
             }

@@ -50,6 +50,17 @@ fn a_handover_that_is_given_up_is_marked() {
 }
 
 #[test]
+fn a_vote_that_a_crash_undoes_gets_no_label() {
+    let figure = lay_out(
+        "cluster 3\nset timers=off\ntimeout S1\nsync S1\ndeliver S1 -> S2\nkill S2\nstart S2\n\
+         timeout S3\nsync S3\ndeliver S3 -> S2\nsync S2",
+    );
+    let mut votes = words_on(&figure, "S2");
+    votes.retain(|words| words.starts_with("voted"));
+    assert_eq!(votes, ["voted for S3"]);
+}
+
+#[test]
 fn a_split_vote_with_a_stopped_clock_is_spread_out_by_its_order() {
     let figure = lay_out(
         "cluster 4\nset timers=off\ntimeout S1\ntimeout S4\nsync S1\nsync S4\ndeliver S1 -> S2\ndeliver S4 -> S3\nsettle",
