@@ -22,7 +22,7 @@ impl RealOutcome {
         let is_kept = matches!(location, Location::Committed(_) | Location::Applied);
         let is_gone = matches!(location, Location::Overruled { .. } | Location::Nowhere);
         let place = match location {
-            _ if is_kept && matches!(write.effect(), Some(Effect::Unchanged(_) | Effect::Failed)) => {
+            _ if is_kept && has_changed_nothing(&write) => {
                 phrase!("fate.unchanged")
             }
             // That a saved entry stays is one of Raft's guarantees.
@@ -65,9 +65,15 @@ pub(crate) fn describe_location(location: &Location) -> Phrase {
     }
 }
 
-/// Says in a few words whether a write that is at this location has happened.
-pub fn name_location(location: &Location) -> Phrase {
-    match location {
+/// Returns whether a store has applied a write without changing anything.
+fn has_changed_nothing(write: &Trace) -> bool {
+    matches!(write.effect(), Some(Effect::Unchanged(_) | Effect::Failed))
+}
+
+/// Says in a few words whether a write has happened.
+pub fn name_fate(write: &Trace, cluster: &Cluster) -> Phrase {
+    match write.location(cluster) {
+        Location::Committed(_) | Location::Applied if has_changed_nothing(write) => phrase!("tag.unchanged"),
         Location::Committed(_) | Location::Applied => phrase!("tag.happened"),
         Location::Copied { .. } | Location::InFlight => phrase!("tag.open"),
         Location::Overruled { .. } | Location::Nowhere => phrase!("tag.not_happened"),

@@ -17,7 +17,7 @@ use crate::sim::network::Flight;
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{ClientId, Party, ReadMode};
 use crate::store::shown;
-use crate::story::clients::name_location;
+use crate::story::clients::name_fate;
 use crate::ui::base::clients::drawn_clients;
 use crate::ui::draw::glyph::client::{ClientMark, fit_words};
 use crate::ui::draw::glyph::link::LinkMark;
@@ -267,12 +267,12 @@ fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
 
 fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<ClientMark> {
     let call = client.latest()?;
-    let fate = call.is_unknown().then(|| Trace::of(cluster, client.id, call).location(cluster));
+    let fate = call.is_unknown().then(|| Trace::of(cluster, client.id, call));
     let was_answered = call.end.as_ref().is_some_and(|end| matches!(end.outcome, Outcome::Answered(_)));
     let told = match fate {
         Some(_) if was_answered => phrase!("tag.forgotten").text().into(),
         Some(_) if wording.quiz => phrase!("tag.gave_up").text().into(),
-        Some(fate) => phrase!("tag.unknown.fate", fate = name_location(&fate)).to_string(),
+        Some(fate) => phrase!("tag.unknown.fate", fate = name_fate(&fate, cluster)).to_string(),
         None => describe_outcome(call),
     };
     let name = phrase!(
@@ -395,6 +395,18 @@ mod tests {
             Scene::of(&cluster, &Scene::default()).clients[0].told.clone()
         };
         assert_eq!([told("GET x @S2 local"), told("GET x")], ["S2 says nil", "nil"]);
+    }
+
+    #[test]
+    fn a_write_without_an_answer_has_happened_only_if_it_changed_something() {
+        let told = |write: &str| {
+            let lines = format!("timeout S1\nrun 100ms\ncut S1 -> c1\n{write} @S1\nrun 1s");
+            Scene::of(&crate::fixture::cluster(&lines), &Scene::default()).clients[0].told.clone()
+        };
+        assert_eq!(
+            [told("SET x 1"), told("SET x 1 XX")],
+            ["not told: it happened", "not told: nothing changed"]
+        );
     }
 
     #[test]
