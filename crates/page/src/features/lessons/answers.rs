@@ -1,4 +1,4 @@
-//! Answers that are given without pressing a choice: a server is pressed in the ring, or a number is typed.
+//! An open question: time waits for its answer, which is a choice, a server in the ring, or a typed number.
 
 use std::rc::Rc;
 
@@ -12,7 +12,35 @@ use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
+use crate::timeline::playback::Pause;
 use crate::words::language::phrase;
+
+/// Keeps the step's run from passing an open question, whatever has moved its time. Returns whether it had to stop the run.
+///
+/// A "what if" and a comparison may go further. They can show the answer, so a right answer doesn't count after them.
+pub(super) fn keep_answer_unseen(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) -> bool {
+    let has_question = matches!(lesson.step().map(|step| &step.part), Some(Part::Ask(_)));
+    let Some(end) = lesson.at.end.filter(|_| has_question && lesson.at.answer == AnswerState::Open) else {
+        return false;
+    };
+    let here = run.timeline.player().time_and_event_count();
+    if !lesson.at.was_revealed && (lesson.at.away && here > end || run.compare.shown().is_some()) {
+        Rc::make_mut(lesson).at.was_revealed = true;
+    }
+    if lesson.at.away || here < end {
+        return false;
+    }
+    if here > end {
+        // Seeking back wouldn't do: the History and the time bar would still show what has been played.
+        steps::load_step_run(lesson, run, cx, false);
+        return true;
+    }
+    let is_playing = run.timeline.playback().playing;
+    if is_playing {
+        run.timeline.playback_mut().pause(Pause::Waiting);
+    }
+    is_playing
+}
 
 /// Returns the question that is open, if it is answered in this way.
 fn open_question(lesson: &LessonState, by: AnswerMethod) -> Option<&Ask> {

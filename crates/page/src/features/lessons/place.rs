@@ -15,6 +15,8 @@ pub struct StepState {
     pub step: usize,
     /// Whether the step's playback has finished.
     pub shown: bool,
+    /// The position at which that playback ends; `None` until the step's run has loaded.
+    pub end: Option<(Time, u32)>,
     /// The text of the latest note at which playback paused.
     pub remark: Option<String>,
     /// Whether the step's playback has a note that wasn't shown yet.

@@ -511,6 +511,7 @@ fn open_staged_run(
     options::remove_secrets(&mut earlier.settings, lesson_state);
     lesson_state.at.earlier = Some(earlier);
     lesson_state.at.begins_new_run |= options::leaves_earlier_run(lesson_state);
+    lesson_state.at.end = Some(at_end.time_and_event_count());
     lesson_state.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
     (
         lesson_state.at.away,

@@ -24,6 +24,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::timeline::Timeline;
 use crate::timeline::playback::Pause;
+use crate::words::language::phrase;
 
 /// Updates the step's state from the run.
 pub(crate) fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
@@ -44,9 +45,14 @@ pub(super) fn sync_lesson(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut 
     if lesson.at.away && lesson.at.actions > 0 {
         Rc::make_mut(lesson).at.actions = 0;
     }
+    let was_held = answers::keep_answer_unseen(lesson, run, cx);
     if lesson.is_staged() {
         let is_over = run.timeline.segment().is_some_and(|segment| segment.is_over(run.timeline.player()));
         sync_staged_step(run, lesson, cx, is_over);
+    }
+    // This comes last, because a step that has loaded again chooses its own caption.
+    if was_held {
+        run.timeline.remark(phrase!("ask.time_waits").to_string());
     }
 }
 

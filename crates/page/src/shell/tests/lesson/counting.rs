@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::*;
+use crate::features::commands::action::Command;
 use crate::features::guide::stops;
 use crate::features::lessons::course::Achievement;
 use crate::features::lessons::homework::{count_solved, list_statuses, make_hand_in};
@@ -13,6 +14,7 @@ use crate::lesson::checklist::Checklist;
 use crate::lesson::data::StepSummary;
 use crate::lesson::homework::Item;
 use crate::lesson::marks::Mark;
+use crate::model::action::{SeekAction, TimeAction};
 use crate::model::input::Input;
 
 const LESSON: &str = "02-leader-election";
@@ -84,6 +86,52 @@ fn nothing_counts_that_was_skipped_or_shown_even_if_it_is_repeated_at_once() {
         learn(&mut model, LessonAction::Skip);
     }
     assert_eq!((list_missing(&model).len(), counts(&model)), (STEPS, false));
+}
+
+#[test]
+fn nothing_moves_time_past_an_open_question() {
+    let moves: [Action; 6] = [
+        TimeAction::PlayOrPause.into(),
+        SeekAction::Step(Direction::Onward).into(),
+        SeekAction::GoToTurningPoint(Direction::Onward).into(),
+        SeekAction::ToTime(Time(60_000_000)).into(),
+        Command::Typed("run 60s".into()).into(),
+        Command::Typed("step 3".into()).into(),
+    ];
+    // The second step's clock is off.
+    for (id, step) in [(LESSON, "nobody-leads-yet"), ("09-election-restriction", "question-2")] {
+        let mut model = open(Link::lesson(id, Some(step)));
+        learn(&mut model, LessonAction::Skip);
+        let locate = |model: &Model| {
+            let timeline = &model.run().timeline;
+            (timeline.player().time_and_event_count(), timeline.latest(), timeline.playback().playing)
+        };
+        let question = locate(&model);
+        for action in &moves {
+            update(&mut model, action.clone());
+            for _ in 0..100 {
+                update(&mut model, Msg::Frame(50_000.0));
+            }
+            assert_eq!(locate(&model), question, "{step}: {action:?}");
+            let caption = &model.run().timeline.caption().told.text;
+            assert_eq!(caption, "Time stands still until the question is answered.", "{step}: {action:?}");
+        }
+        answer(&mut model, true);
+        assert!(model.visitor.course.progress().is_right(id, step), "{step}");
+    }
+}
+
+#[test]
+fn an_answer_counts_after_a_what_if_only_if_that_has_shown_nothing() {
+    for (line, expected) in [("help", StepOutcome::Right), ("run 1s", StepOutcome::Seen)] {
+        let mut model = lesson("nobody-leads-yet");
+        learn(&mut model, LessonAction::Skip);
+        learn(&mut model, LessonAction::TakeOver);
+        enter_line(&mut model, line);
+        learn(&mut model, LessonAction::ComeBack);
+        answer(&mut model, true);
+        assert_eq!(step_outcome(&model, "nobody-leads-yet"), Some(expected), "{line}");
+    }
 }
 
 #[test]
