@@ -159,6 +159,11 @@ impl LessonState {
         self.task().filter(|_| self.at.reached.is_none())
     }
 
+    /// Returns whether the goal of the open task or challenge was reached within its limits.
+    pub(crate) fn is_solved(&self) -> bool {
+        matches!(self.at.reached, Some(Ok(_)))
+    }
+
     /// Returns the view that the open step or challenge has chosen; `None` if neither is loaded.
     pub(crate) fn chosen_view(&self) -> Option<View> {
         if let Some(sheet) = &self.sheet {
@@ -206,7 +211,7 @@ impl LessonState {
 
     /// Returns whether the challenge with which a lecture plan ends is solved.
     pub fn has_ended_plan(&self) -> bool {
-        self.ends_plan && matches!(self.at.reached, Some(Ok(_)))
+        self.ends_plan && self.is_solved()
     }
 
     /// Returns whether a question is open and unanswered. The page must not give its answer away meanwhile.

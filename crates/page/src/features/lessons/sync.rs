@@ -8,7 +8,7 @@ use crate::features::lessons::own_run::{adopt_run, mark_stop};
 use crate::features::lessons::place::{AnswerState, SolutionState};
 use crate::features::lessons::progress::StepOutcome;
 use crate::features::lessons::state::LessonState;
-use crate::features::lessons::{answers, consequence, evidence, outlook, slide};
+use crate::features::lessons::{answers, attempt, consequence, evidence, outlook, slide};
 use crate::lesson::code::Code;
 use crate::lesson::data::Part;
 use crate::lesson::means::parse_lines;
@@ -261,16 +261,24 @@ pub(crate) fn before_action(
     if is_for_task || !lesson.is_staged() {
         consequence::prepare_for_action(&mut run.timeline);
     } else {
+        // The way back from the "what if" leads to the solved task.
+        if lesson.is_solved() {
+            attempt::keep(lesson, run, cx);
+        }
         mark_stop(lesson, run.timeline.player());
     }
     Ok(())
 }
 
-/// Returns whether an action counts towards the open task, rather than beginning a "what if".
+/// Returns whether an action counts towards the open task, rather than beginning a "what if". A solved task takes only reads,
+/// because its conclusion describes the run as it is.
 fn is_for_task(role: &Role, cx: &Context, statement: &Statement) -> bool {
-    role.lesson().is_some_and(|lesson| {
-        lesson.task().is_some() && (!cx.surface.asks_class() || slide::is_attempt(lesson, statement))
-    })
+    let Some(lesson) = role.lesson().filter(|lesson| lesson.task().is_some()) else { return false };
+    if cx.surface.asks_class() {
+        return slide::is_attempt(lesson, statement);
+    }
+    !lesson.is_solved()
+        || matches!(statement, Statement::Ask { operation, .. } if operation.command.reads_only())
 }
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.

@@ -130,3 +130,19 @@ fn a_challenge_refuses_the_leader_wherever_it_refuses_that_server() {
     enter_line(&mut model, "snapshot leader");
     assert_eq!(model.open_lesson().at().actions, 4);
 }
+
+#[test]
+fn changing_the_run_of_a_solved_task_begins_a_what_if() {
+    let mut model = open(Link::lesson("07-partitions", Some("only-one-of-them-can-do-anything")));
+    for line in ["SET x C", "GET x"] {
+        enter_line(&mut model, line);
+        watch(&mut model);
+        assert!(model.open_lesson().is_solved() && !model.page().is_away(), "{line}");
+    }
+    let solved = statements(&model);
+    enter_line(&mut model, "heal");
+    assert!(model.page().is_away());
+    learn(&mut model, LessonAction::ComeBack);
+    assert!(model.open_lesson().is_solved() && !model.page().is_away());
+    assert_eq!(statements(&model), solved);
+}
