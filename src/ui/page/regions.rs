@@ -239,6 +239,7 @@ impl App {
                 && !page.run.guide.has_only_auto_write()
                 && !page.run.timeline.playback().is_scenario,
             omits_waiting_clients: false,
+            hides_fates: page.lesson().is_some_and(|lesson| lesson.hides_fates()),
             text_size: page.visitor.text_size,
             is_small: page.surface.is_small,
             has_hints: story.line.invitation.has_hints()

@@ -183,6 +183,8 @@ pub(crate) struct FreePlay {
     pub omits_idle_clients: bool,
     /// Whether a client that only waits is left out, so that a comparison's logs have the room and the attention.
     pub omits_waiting_clients: bool,
+    /// Whether a client without an answer only "gave up", whatever became of its request.
+    pub hides_fates: bool,
     /// Whether to show what can be pressed and dragged.
     pub has_hints: bool,
     /// The new servers that lack a part of the log, each with the percentage that it has.
@@ -373,6 +375,9 @@ fn use_scene(props: &Props, wording: Wording, demand: &Demand) -> Rc<(Rc<Scene>,
         |(moment, wording, upcoming, play, demand)| {
             let mut scene = Scene::with_wording(&moment.cluster, &latest.borrow(), *wording);
             latest.replace(scene.clone());
+            if play.hides_fates {
+                scene.hide_fates(&moment.cluster, *wording);
+            }
             upcoming.iter().for_each(|request| scene.add_upcoming(request, *wording));
             demand.apply(&mut scene, &moment.cluster);
             let flights = scene.flights.clone();

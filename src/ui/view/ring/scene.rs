@@ -105,6 +105,11 @@ impl Scene {
         }
     }
 
+    /// Labels the clients as beside an open question. Everyday words never say what became of a request.
+    pub(crate) fn hide_fates(&mut self, cluster: &Cluster, wording: Wording) {
+        self.clients = clients(cluster, Wording { quiz: wording.quiz || !wording.plain, ..wording }).into();
+    }
+
     /// Shows a client with the request that it is about to send.
     pub(crate) fn add_upcoming(
         &mut self,

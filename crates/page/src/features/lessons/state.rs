@@ -13,6 +13,7 @@ use crate::lesson::data::{AnswerMethod, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::means::Means;
 use crate::lesson::view::View;
 use crate::raft::ServerId;
+use crate::script::line::Claim;
 use crate::sim::statement::Statement;
 
 /// The open lesson or challenge.
@@ -218,6 +219,13 @@ impl LessonState {
     pub fn is_asking(&self) -> bool {
         let has_question = matches!(self.step().map(|step| &step.part), Some(Part::Ask(_)));
         has_question && self.is_staged() && self.at.answer == AnswerState::Open
+    }
+
+    /// Returns whether the picture keeps to what the clients know. A lesson's task shows what became of an unanswered request
+    /// only if its goal is about that, because the next step may ask for it.
+    pub fn hides_fates(&self) -> bool {
+        let Some(Part::Do(task)) = self.step().map(|step| &step.part) else { return false };
+        self.is_staged() && !task.goals.iter().any(|goal| matches!(goal.condition.claim, Claim::Fate(..)))
     }
 
     /// Returns whether the open question is answered by pressing servers.

@@ -146,3 +146,15 @@ fn changing_the_run_of_a_solved_task_begins_a_what_if() {
     assert!(model.open_lesson().is_solved() && !model.page().is_away());
     assert_eq!(statements(&model), solved);
 }
+
+#[test]
+fn a_task_shows_what_became_of_an_unanswered_request_only_if_its_goal_is_about_that() {
+    let model = open(Link::lesson("07-partitions", Some("only-one-of-them-can-do-anything")));
+    assert!(model.open_lesson().hides_fates());
+    let mut model = open(Link::lesson("12-clients", None));
+    let steps = &model.open_lesson().lesson().unwrap().steps;
+    let waits = |part: &Part| matches!(part, Part::Do(task) if task.solution.contains("c1 fate"));
+    let step = steps.iter().position(|step| waits(&step.part)).unwrap();
+    learn(&mut model, LessonAction::Step(step));
+    assert!(!model.open_lesson().hides_fates());
+}
