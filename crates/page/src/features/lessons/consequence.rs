@@ -11,11 +11,11 @@ use crate::model::run::Run;
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventId};
+use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::{ClientId, Statement};
 use crate::timeline::Timeline;
 use crate::timeline::playback::{Pause, Playback};
-use crate::timeline::segment::{Segment, SegmentKind, preview_events};
+use crate::timeline::segment::{Segment, SegmentKind, play_to, preview_events};
 
 /// Time runs at least this long, so that something visibly happens.
 const MIN_TIME: Micros = Micros(100_000);
@@ -151,6 +151,21 @@ pub(crate) fn let_time_pass(timeline: &mut Timeline, lesson: &LessonState) {
     prepare_for_action(timeline);
     let (events, end) = play_ahead(timeline.player(), AwaitedEffect::Cluster, lesson.task());
     play(timeline, SegmentKind::ActionEffect, &events, end, None);
+}
+
+/// Lets time pass if an attempt has more to show: the effect of its latest action, or its way to the goal. Returns whether
+/// it has.
+pub(super) fn play_rest_of_attempt(timeline: &mut Timeline, lesson: &LessonState) -> bool {
+    let player = timeline.player();
+    let has_just_acted = player.events().last().is_some_and(|event| matches!(event.trigger, Trigger::Act(_)));
+    let (events, end) = play_ahead(player, AwaitedEffect::Cluster, lesson.task());
+    let mut ahead = player.clone();
+    play_to(&mut ahead, end);
+    let has_more = !events.is_empty() && (has_just_acted || ahead.conditions_met_at().is_some());
+    if has_more {
+        play(timeline, SegmentKind::ActionEffect, &events, end, None);
+    }
+    has_more
 }
 
 /// Returns where the effect that is playing will end; `None` if none is playing.

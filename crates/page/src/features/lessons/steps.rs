@@ -170,8 +170,8 @@ fn explain(lesson: &mut Rc<LessonState>, cx: &mut Context, part: Explanation) {
     }
 }
 
-/// Advances within a step: through its notes, and for a presenter's clicker on to its end, then to the answer or the
-/// solution. Returns `None` if nothing is left to show.
+/// Advances within a step: through its notes, and for a presenter's clicker on to its end, then through an attempt, and then
+/// to the answer or the solution. Returns `None` if nothing is left to show.
 fn advance_within_step(
     timeline: &mut Timeline,
     lesson: &mut Rc<LessonState>,
@@ -184,6 +184,7 @@ fn advance_within_step(
         true if timeline.playback().playing => timeline.play_on(None),
         true => timeline.playback_mut().play(),
         false if asks && at.answer == AnswerState::Open => return Some(answers::reveal(lesson)),
+        false if is_unsolved && at.actions > 0 && consequence::play_rest_of_attempt(timeline, lesson) => {}
         false if is_unsolved => match assignment::decide_reveal(cx) {
             Reveal::Show => {
                 Rc::make_mut(lesson).at.solution = SolutionState::Played;

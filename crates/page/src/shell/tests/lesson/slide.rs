@@ -56,6 +56,27 @@ fn the_clicker_says_that_the_solution_replaces_an_attempt() {
 }
 
 #[test]
+fn the_clicker_plays_an_attempt_before_the_solution() {
+    for (crash, solution) in [("kill S1 S4 S5", SolutionState::Closed), ("kill S4", SolutionState::Played)] {
+        let mut model = present(Link::challenge("stop-the-service"));
+        model.run_mut().timeline.playback_mut().pause(crate::timeline::playback::Pause::Chosen);
+        enter_line(&mut model, crash);
+        enter_line(&mut model, "SET x 2");
+        let attempt = statements(&model);
+        let press_next = |model: &mut Model| {
+            learn(model, Action::GoToStop(Direction::Onward));
+            learn(model, LessonAction::Skip);
+        };
+        press_next(&mut model);
+        assert_eq!(statements(&model), attempt, "{crash}");
+        if !model.open_lesson().is_solved() {
+            press_next(&mut model);
+        }
+        assert_eq!((model.open_lesson().is_solved(), model.open_lesson().at().solution), (true, solution));
+    }
+}
+
+#[test]
 fn the_answers_of_a_class_are_not_the_lecturers() {
     let mut model = present(Link::lesson("01-one-server", Some("it-crashes")));
     learn(&mut model, LessonAction::Answer(Some(0)));
