@@ -36,7 +36,7 @@ pub(super) fn view(props: &Props, is_told: bool, has_footer: bool, rules_off: Op
     let cue = at.remark.as_deref().filter(|_| !at.away && (props.showing || exercise.is_none()));
     let shows_prose = slide::shows_prose(lesson_state);
     let title = match at.away {
-        true => phrase!("slide.what_if").text(),
+        true => slide::name_what_if(lesson_state).text(),
         false if slide::shows_summary(lesson_state) => phrase!("plan.summary").text(),
         false => slide::title(lesson_state),
     };

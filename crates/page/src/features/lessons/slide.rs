@@ -26,6 +26,15 @@ pub fn title(lesson: &LessonState) -> &str {
     lesson.step().map(|step| &step.title).or(of_challenge).map_or("", String::as_str)
 }
 
+/// Returns the title of a "what if". Beside an open task, it may reach the goal by an action that the task doesn't allow.
+pub fn name_what_if(lesson: &LessonState) -> Phrase {
+    if lesson.unsolved_task().is_some() {
+        phrase!("slide.what_if.no_attempt")
+    } else {
+        phrase!("slide.what_if")
+    }
+}
+
 /// Returns whether the projector shows the prose. A puzzle's run begins with it, because its titles say too little.
 pub fn shows_prose(lesson: &LessonState) -> bool {
     lesson.at.is_prose_switched != lesson.is_generated() && !lesson.at.away

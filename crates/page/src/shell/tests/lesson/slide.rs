@@ -23,6 +23,7 @@ fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
     enter_line(&mut model, "kill S1");
     assert!(model.page().is_away() && model.open_lesson().at().reached.is_none());
     assert_eq!(model.run().timeline.frame().cluster.leader(), None);
+    assert_eq!(slide::name_what_if(model.open_lesson()).text(), "What if…? (doesn't count for the goal)");
     learn(&mut model, LessonAction::ComeBack);
     assert!(!model.page().is_away() && model.run().timeline.frame().cluster.leader().is_some());
 
