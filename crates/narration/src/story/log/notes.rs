@@ -31,6 +31,7 @@ pub struct ClientNote {
     /// The sentence, which includes the name: `Ann waits`.
     pub text: String,
     pub is_dim: bool,
+    pub is_waiting: bool,
 }
 
 impl Note {
@@ -118,7 +119,12 @@ fn list_clients(cluster: &Cluster, pointing: &Pointing) -> Vec<(ServerId, Option
                 .unwrap_or_else(|| phrase!("tally.entry", index = index).to_string());
             text = phrase!("log.remark", entry = entry, words = text).to_string();
         }
-        let note = ClientNote { name, text, is_dim: pointing.dims_client(client.id) };
+        let note = ClientNote {
+            name,
+            text,
+            is_dim: pointing.dims_client(client.id),
+            is_waiting: call.end.is_none(),
+        };
         Some((server, is_answered.then_some(index), note))
     };
     cluster.clients.values().filter(|_| cluster.loads.is_empty()).filter_map(describe).collect()

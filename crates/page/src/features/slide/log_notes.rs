@@ -14,7 +14,16 @@ pub fn of(page: &RunPage, emphasis: &Emphasis) -> Vec<Note> {
     let is_real_time = page.run.timeline.min_visible_flight().0 > 0;
     let mut counts = if page.is_asking() { Vec::new() } else { page.run.timeline.tallies().counts };
     counts.retain(|count| !(is_real_time && count.is_fleeting));
-    list_notes(&page.run.timeline.frame().cluster, &counts, emphasis.is_slide.then_some(&*emphasis.pointing))
+    let pointing = emphasis.is_slide.then_some(&*emphasis.pointing);
+    let mut notes = list_notes(&page.run.timeline.frame().cluster, &counts, pointing);
+    if page.is_asking() {
+        // A note doesn't name its request, so an earlier answer would seem to answer the question.
+        notes.retain_mut(|note| {
+            note.clients.retain(|client| client.is_waiting);
+            !note.clients.is_empty()
+        });
+    }
+    notes
 }
 
 fn list_beside_harm(page: &RunPage, emphasis: &Emphasis) -> Vec<Note> {

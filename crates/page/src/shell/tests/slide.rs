@@ -110,6 +110,17 @@ fn the_logs_beside_a_harm_repeat_nothing_that_it_says() {
 }
 
 #[test]
+fn beside_an_open_question_the_logs_have_no_earlier_answer() {
+    for (step, expected) in [("two-and-three", vec![]), ("the-other-side", vec!["Ann waits"])] {
+        let mut model = present_step("07-partitions", step);
+        learn(&mut model, LessonAction::Skip);
+        let page = model.run_page();
+        let notes = log_notes::of(&page, &Emphasis::of(&page));
+        assert_eq!(Vec::from_iter(notes.iter().map(|note| note.describe())), expected, "{step}");
+    }
+}
+
+#[test]
 fn a_remark_in_brackets_goes_to_the_footer() {
     let mut model = present_step("07-partitions", "only-one-of-them-can-do-anything");
     update(&mut model, Action::GoToStop(Direction::Onward));
