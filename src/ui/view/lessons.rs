@@ -35,6 +35,7 @@ use crate::recording::link::locks::Locks;
 use crate::script::{Line, parse_line};
 use crate::ui::browser::document;
 use crate::ui::browser::site;
+use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::features::commands::action::Command;
 use crate::ui::state::features::guide::stops;
 use crate::ui::state::features::lessons::course::Course;
@@ -102,7 +103,8 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
     };
     let has_frame = is_slide(page);
     let rules_off = name_rules_off(page).filter(|_| has_frame);
-    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.asks_class()} {has_frame} {rules_off} /> }
+    let is_squeezed = page.surface.is_small && page.screen.tool() == Some(Tool::Commands);
+    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.asks_class()} {has_frame} {rules_off} {is_squeezed} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -117,11 +119,14 @@ pub(crate) struct OpenLessonProps {
     /// The words for the rules that are off, beside a slide's title.
     #[prop_or_default]
     pub rules_off: Option<String>,
+    /// Whether *Commands* leaves the guide only a few lines.
+    #[prop_or_default]
+    pub is_squeezed: bool,
 }
 
 #[component]
 pub(crate) fn OpenLesson(
-    OpenLessonProps { lesson: props, action_buttons, is_presented, has_frame, rules_off }: &OpenLessonProps,
+    OpenLessonProps { lesson: props, action_buttons, is_presented, has_frame, rules_off, is_squeezed }: &OpenLessonProps,
 ) -> Html {
     let Props { lesson_state, send, .. } = props;
     let at = lesson_state.at();
@@ -132,9 +137,16 @@ pub(crate) fn OpenLesson(
     use_effect_with((lesson_state.link().clone(), lesson_state.is_staged()), |_| {
         focus_heading(".lesson h2[tabindex]");
     });
-    use_effect_with((is_told, at.hints, at.solution, props.aside.clone()), |news| {
+    use_effect_with((is_told, is_told && *is_squeezed, at.hints, at.solution, props.aside.clone()), |news| {
         if *news != Default::default() {
             reveal_feedback();
+        }
+    });
+    let has_missed = !is_told && !props.showing && !at.unmet_goals.is_empty();
+    use_effect_with(has_missed.then_some(at.actions), |actions| {
+        // While a row of targets is open, the learner is still at work, and its buttons must stay where they are.
+        if actions.is_some() && document().get_element_by_id(controls::TARGETS_ID).is_none() {
+            scroll_into_view(task::UNMET_GOALS_ID);
         }
     });
     let text = match lesson_state.error() {

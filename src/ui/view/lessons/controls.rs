@@ -11,7 +11,7 @@ use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 
-const TARGETS_ID: &str = "task-targets";
+pub(super) const TARGETS_ID: &str = "task-targets";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {

@@ -26,6 +26,8 @@ use crate::ui::view::lessons::dial::Slider;
 use crate::ui::view::lessons::{Props, button, homework, prose, remaining};
 use crate::words::language::{Phrase, phrase};
 
+pub(super) const UNMET_GOALS_ID: &str = "unmet-goals";
+
 /// Draws the goal, and under it the controls that the learner needs.
 pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
     let Props { lesson_state, send, .. } = props;
@@ -128,8 +130,10 @@ fn unmet_goals(task: &Task, at: &StepState) -> Html {
     let goals = at.unmet_goals.iter().filter_map(|goal| task.goals.get(*goal));
     html! {
         if !at.unmet_goals.is_empty() {
-            <p>{ phrase!("task.not_there").text() }</p>
-            <ul class="goals">{ for goals.map(|goal| html! { <li>{ describe(&goal.condition) }</li> }) }</ul>
+            <div id={UNMET_GOALS_ID}>
+                <p>{ phrase!("task.not_there").text() }</p>
+                <ul class="goals">{ for goals.map(|goal| html! { <li>{ describe(&goal.condition) }</li> }) }</ul>
+            </div>
         }
     }
 }

@@ -81,6 +81,9 @@ fn sync_staged_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Contex
     outlook::sync_outlook(&mut run.timeline, lesson, is_over);
     let unmet = if is_over && !run.timeline.playback().playing {
         unmet_goals(run.timeline.player(), lesson)
+    } else if lesson.at.actions > 0 {
+        // The list stays while time passes, so that the guide doesn't scroll back and forth at each action.
+        lesson.at.unmet_goals.clone()
     } else {
         Vec::new()
     };

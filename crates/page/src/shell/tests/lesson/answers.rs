@@ -268,6 +268,7 @@ fn a_dial_that_is_turned_too_little_leaves_its_goal_unmet() {
     watch_answer(&mut model);
     assert_eq!(model.open_lesson().at().unmet_goals, [0]);
     enter_line(&mut model, &dial.line(dial.values.last().unwrap()));
+    assert_eq!(model.open_lesson().at().unmet_goals, [0], "it stays while the next attempt plays");
     watch_answer(&mut model);
     assert!(matches!(model.open_lesson().at().reached, Some(Ok(_))), "{:?}", model.open_lesson().at());
 }
