@@ -272,7 +272,7 @@ impl App {
                                 lost={ring.lost.clone()} parting={page.screen.parting} part={self.on_partition_edit.clone()} on_drag={self.on_message_drag.clone()}
                                 plain={!has_paper_words()} quiz={page.is_asking()} {suggestion}
                                 playing={page.run.timeline.playback().playing} upcoming={page.lesson().map(|lesson| requests::upcoming(lesson, &page.run.timeline.frame().cluster)).unwrap_or_default()}
-                                picked={answers::picked_servers(page)} pick={send.reform(|id| LessonAction::Sweep(id).into())}
+                                picked={answers::picked_servers(page)} options={answers::list_options(page)} pick={send.reform(|id| LessonAction::Sweep(id).into())}
                                 next_set={NextSetCommand::of(page)} deed={self.on_action.clone()} tallies={ring.tallies.clone()} emphasis={story.emphasis.clone()} />
                             </ContextProvider<FreePlay>>
                             }

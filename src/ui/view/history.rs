@@ -47,6 +47,8 @@ struct Props {
     selection: Option<Selection>,
     /// The servers picked as an answer, or `None` if no question asks for servers.
     picked: Option<Vec<ServerId>>,
+    /// The servers that answer an open question when they are pressed.
+    options: Vec<ServerId>,
     is_quiz: bool,
     passes_on_wheel: bool,
     send: Callback<Msg>,
@@ -71,7 +73,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
         .map(|side| (side, page.run.timeline.now().0 as f64 / page.run.timeline.latest().0.max(1) as f64));
     html! {
         <Diagram {scene} reading={Moment(page.run.timeline.throttled_frame().frame.clone())} visible={(!page.run.timeline.playback().playing).then(|| viewport.visible())}
-            {away} highlights={highlights::collect(page)} selection={page.run.selection} picked={answers::picked_servers(page)}
+            {away} highlights={highlights::collect(page)} selection={page.run.selection} picked={answers::picked_servers(page)} options={answers::list_options(page)}
             is_quiz={page.is_asking()} passes_on_wheel={page.surface.passes_on_input()} send={send.clone()} />
     }
 }

@@ -122,6 +122,9 @@ pub struct Props {
     /// The servers picked as an answer, or `None` if no question asks for servers.
     #[prop_or_default]
     pub picked: Option<Vec<ServerId>>,
+    /// The servers that answer an open question when they are pressed.
+    #[prop_or_default]
+    pub options: Vec<ServerId>,
     /// Adds a server to that answer.
     #[prop_or_default]
     pub pick: Callback<ServerId>,
@@ -169,8 +172,8 @@ impl PartialEq for Props {
             == (other.present, other.parting, other.next_set)
             && (self.blink, self.plain, self.quiz) == (other.blink, other.plain, other.quiz)
             && (&self.suggestion, &self.emphasis) == (&other.suggestion, &other.emphasis)
-            && (self.playing, &self.upcoming, &self.picked)
-                == (other.playing, &other.upcoming, &other.picked);
+            && (self.playing, &self.upcoming, &self.picked, &self.options)
+                == (other.playing, &other.upcoming, &other.picked, &other.options);
         let same_ends = self.select == other.select && self.say == other.say && self.part == other.part;
         same_frame && same_look && same_mode && same_ends
     }
@@ -275,7 +278,7 @@ pub fn Ring(props: &Props) -> Html {
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
             { standing }
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
-                cards={scenery.layout.cards.clone()} picked={props.picked.clone()} press={on_click(props, &groups)} strike={on_double_click(props, &scene)} />
+                cards={scenery.layout.cards.clone()} picked={props.picked.clone()} options={props.options.clone()} press={on_click(props, &groups)} strike={on_double_click(props, &scene)} />
         </Picture>
     };
     html! {

@@ -68,7 +68,7 @@ pub(super) fn use_ends(props: &Props, paint: &Paint) -> Html {
         marks.servers.iter().map(|mark| named_disc(mark, place(mark.id), scale, is_chosen(mark.id), None));
     let side = f64::from(room.style.row_distance.min(room.discs));
     let buttons =
-        marks.servers.iter().map(|mark| button(mark, place(mark.id), side, is_chosen(mark.id), send));
+        marks.servers.iter().map(|mark| button(mark, place(mark.id), side, is_chosen(mark.id), props));
     // When the box shrinks, the discs are outside it for a frame. Chromium may then never paint them again if they only
     // move, so another layout gets new elements.
     let layout = format!("{} {}", room.end(), room.style.row_distance);
@@ -122,7 +122,13 @@ fn use_timers(timers: &Rc<Vec<TimerMark>>, place: &dyn Fn(ServerId) -> Point, sc
 }
 
 /// Draws the invisible button over a disc. A press selects the server, and a double press crashes or starts it.
-fn button(mark: &ServerMark, at: Point, side: f64, is_chosen: bool, send: &Callback<Msg>) -> Html {
+fn button(
+    mark: &ServerMark,
+    at: Point,
+    side: f64,
+    is_chosen: bool,
+    Props { options, send, .. }: &Props,
+) -> Html {
     let (id, is_down) = (mark.id, mark.state == StateMark::Crashed);
     let onclick = send.reform(move |_| Action::Select(Some(Selection::Server(id))).into());
     let oncontextmenu = send.reform(move |event: MouseEvent| {
@@ -134,7 +140,7 @@ fn button(mark: &ServerMark, at: Point, side: f64, is_chosen: bool, send: &Callb
     });
     html! {
         <foreignObject key={id.0} x={px(at.x - side / 2.0)} y={px(at.y - side / 2.0)} width={px(side)} height={px(side)}>
-            <button xmlns={XHTML_NAMESPACE} class="hit" aria-label={mark.name.clone()} aria-pressed={is_chosen.to_string()} {onclick} {ondblclick} {oncontextmenu}
+            <button xmlns={XHTML_NAMESPACE} class={classes!("hit", options.contains(&mark.id).then_some("is-option"))} aria-label={mark.name.clone()} aria-pressed={is_chosen.to_string()} {onclick} {ondblclick} {oncontextmenu}
                 data-server={id.to_string()} data-role={mark.role_name()} data-state={mark.state_name()}
                 data-term={mark.term.to_string()} data-member={mark.member.to_string()}></button>
         </foreignObject>

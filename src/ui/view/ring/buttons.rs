@@ -38,6 +38,9 @@ pub struct Props {
     /// The servers picked as an answer, or `None` if no question asks for servers.
     #[prop_or_default]
     pub picked: Option<Vec<ServerId>>,
+    /// The servers that answer an open question when they are pressed.
+    #[prop_or_default]
+    pub options: Vec<ServerId>,
     /// A server or client was pressed.
     pub press: Callback<Selection>,
     /// A server was pressed twice, to kill or start it.
@@ -52,7 +55,7 @@ impl PartialEq for Props {
             && Rc::ptr_eq(&scene.clients, &before.clients)
             && Rc::ptr_eq(&scene.links, &before.links)
             && Rc::ptr_eq(&self.plan, &other.plan)
-            && self.picked == other.picked
+            && (&self.picked, &self.options) == (&other.picked, &other.options)
             && (self.selection, &self.groups) == (other.selection, &other.groups)
     }
 }
@@ -87,7 +90,7 @@ fn server_button(props: &Props, mark: &ServerMark) -> Option<Html> {
     let press = props.press.reform(move |_: MouseEvent| Selection::Server(id));
     let strike = props.strike.reform(move |_: MouseEvent| id);
     let button = html! {
-        <button xmlns={XHTML_NAMESPACE} class="hit" aria-label={label} aria-pressed={pressed.to_string()} onclick={press} ondblclick={strike}
+        <button xmlns={XHTML_NAMESPACE} class={classes!("hit", props.options.contains(&id).then_some("is-option"))} aria-label={label} aria-pressed={pressed.to_string()} onclick={press} ondblclick={strike}
             data-server={id.to_string()} data-role={mark.role_name()} data-state={mark.state_name()}
             data-term={mark.term.to_string()} data-member={mark.member.to_string()}></button>
     };

@@ -15,7 +15,7 @@ pub(super) fn view(servers: &[ServerMark], props: &Props) -> Html {
             props.picked.as_ref().map_or(props.selection == Some(selection), |it| it.contains(&id));
         let press = props.select.reform(move |_: MouseEvent| Some(selection));
         html! {
-            <button key={id.0} class="hit" aria-label={mark.name.clone()} aria-pressed={is_pressed.to_string()} onclick={press}
+            <button key={id.0} class={classes!("hit", props.options.contains(&id).then_some("is-option"))} aria-label={mark.name.clone()} aria-pressed={is_pressed.to_string()} onclick={press}
                 data-server={id.to_string()} data-role={mark.role_name()} data-state={mark.state_name()}
                 data-term={mark.term.to_string()} data-member={mark.member.to_string()}>{ id.to_string() }</button>
         }

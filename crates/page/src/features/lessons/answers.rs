@@ -131,6 +131,16 @@ pub fn picked_servers(page: &Page) -> Option<Vec<ServerId>> {
     Some(lesson.at.picked.iter().flatten().copied().collect())
 }
 
+/// Returns the servers that answer the open question when they are pressed.
+pub fn list_options(page: &Page) -> Vec<ServerId> {
+    let Some(lesson) = page.lesson() else { return Vec::new() };
+    let is_option = |id: &ServerId| match open_question(lesson, AnswerMethod::Server) {
+        Some(ask) => ask.choice_of_server(*id).is_some(),
+        None => lesson.asks_for_servers(),
+    };
+    lesson.at.servers.iter().copied().filter(is_option).collect()
+}
+
 /// Takes the picked servers as the answer, even if there are none.
 pub(crate) fn answer_picked(lesson: &mut Rc<LessonState>) -> Sequel {
     let Some(ask) = open_question(lesson, AnswerMethod::Servers) else { return Sequel::Nothing };

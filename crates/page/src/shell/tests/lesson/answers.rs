@@ -293,3 +293,14 @@ fn a_request_in_a_challenge_is_answered_even_if_it_comes_too_early() {
     assert!(model.run().timeline.frame().cluster.clients.values().all(|client| client.open.is_none()));
     assert_eq!(model.open_lesson().at().reached, None);
 }
+
+#[test]
+fn only_the_servers_that_answer_a_question_are_its_options() {
+    let list =
+        |model: &Model| Vec::from_iter(lessons::answers::list_options(&model.page()).iter().map(|id| id.0));
+    assert_eq!(list(&lesson("question-1")), [1, 2, 3, 4, 5]);
+    let mut model = open(Link::lesson("03-split-votes", None));
+    assert_eq!(list(&model), [1, 5]);
+    learn(&mut model, LessonAction::Answer(None));
+    assert_eq!(list(&model), [0; 0]);
+}
