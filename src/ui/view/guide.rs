@@ -68,5 +68,5 @@ fn describe_guess(page: &RunPage, send: &Callback<Msg>) -> Option<Html> {
 
 /// Draws the text of the current stop, with *Back* and *Next*.
 pub(crate) fn narrate(stops: Stops<Action>, text: Html, send: &Callback<Msg>) -> Html {
-    html! { <Narration<Action, Msg> {stops} read_on={phrase!("stops.read_on").text()} send={send.clone()}>{ text }</Narration<Action, Msg>> }
+    html! { <Narration<Action, Msg> {stops} read_on={phrase!("stops.read_on").text()} your_turn={phrase!("stops.your_turn").text()} send={send.clone()}>{ text }</Narration<Action, Msg>> }
 }

@@ -23,6 +23,9 @@ pub struct Props<M: PartialEq, S: PartialEq> {
     pub stops: Stops<M>,
     /// The label of *Next* while a part of the text is unread.
     pub read_on: &'static str,
+    /// The label of *Next* once the text has been read that way, while its question or task is open.
+    #[prop_or_default]
+    pub your_turn: &'static str,
     pub children: Html,
     pub send: Callback<S>,
 }
@@ -31,7 +34,7 @@ pub struct Props<M: PartialEq, S: PartialEq> {
 pub fn Narration<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'static>(
     props: &Props<M, S>,
 ) -> Html {
-    let Props { stops, read_on, children, send } = props;
+    let Props { stops, read_on, your_turn, children, send } = props;
     let (window, window_size) = use_measure();
     let (text, text_size) = use_measure();
     let is_unread = use_state_eq(|| false);
@@ -58,7 +61,7 @@ pub fn Narration<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'stati
         });
         draw_button("btn onward primary", read_on, Some(turn))
     } else if stops.is_unfinished && turned_at.is_some() {
-        draw_button("btn onward", read_on, None)
+        draw_button("btn onward", your_turn, None)
     } else {
         let class = if stops.is_unfinished { "btn onward" } else { "btn onward primary" };
         draw_button(
