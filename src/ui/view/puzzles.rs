@@ -93,7 +93,9 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
 /// Draws the links to a round, a rule and the puzzles, at the end of a lesson that prepares for them.
 pub(crate) fn invitation(lesson_state: &LessonState) -> Html {
     let is_at_end = |lesson: &&Rc<Lesson>| {
-        lesson_state.at().step + 1 == lesson.steps.len() && !lesson_state.is_in_lecture()
+        lesson_state.at().step + 1 == lesson.steps.len()
+            && lesson_state.is_done()
+            && !lesson_state.is_in_lecture()
     };
     let Some(lesson) = lesson_state.lesson().filter(is_at_end) else { return Html::default() };
     html! {

@@ -3,7 +3,7 @@
 use crate::features::lessons::course::Course;
 use crate::features::lessons::place::AnswerState;
 use crate::features::lessons::state::LessonState;
-use crate::lesson::data::{Part, StepSummary};
+use crate::lesson::data::StepSummary;
 
 /// What the guide says below a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,17 +21,12 @@ pub fn find<'a>(open: &LessonState, course: &'a Course) -> Remaining<'a> {
         return Remaining::Nothing;
     }
     let is_homework = open.homework_position().is_some();
-    let is_over = matches!(open.at.answer, AnswerState::Told(..)) || matches!(open.at.reached, Some(Ok(_)));
+    let is_over = matches!(open.at.answer, AnswerState::Told(..)) || open.is_solved();
     let is_last = open.at.step + 1 == lesson.steps.len();
-    let has_opened_all = lesson.steps.iter().all(|step| course.progress.of(&lesson.id, &step.id).is_some());
     let mut missing = course.list_missing(&lesson.id);
     // The learner may yet get the open step right.
     missing.retain(|it| it.id != step.id || is_over);
-    let shows_list = match is_last {
-        true => is_over || is_homework || step.part == Part::Read,
-        false => is_over && has_opened_all,
-    };
-    if shows_list && !missing.is_empty() {
+    if is_last && (open.is_done() || is_homework) && !missing.is_empty() {
         Remaining::Steps(missing)
     } else if is_homework && missing.iter().any(|it| it.id == step.id) {
         Remaining::ThisStep

@@ -165,6 +165,15 @@ impl LessonState {
         matches!(self.at.reached, Some(Ok(_)))
     }
 
+    /// Returns whether the open step or challenge has nothing left to answer or to solve.
+    pub fn is_done(&self) -> bool {
+        match self.step().map(|step| &step.part) {
+            Some(Part::Read) => true,
+            Some(Part::Ask(_)) => matches!(self.at.answer, AnswerState::Told(..)),
+            Some(Part::Do(_) | Part::Challenge(_)) | None => self.is_solved(),
+        }
+    }
+
     /// Returns the view that the open step or challenge has chosen; `None` if neither is loaded.
     pub(crate) fn chosen_view(&self) -> Option<View> {
         if let Some(sheet) = &self.sheet {

@@ -9,7 +9,6 @@ use crate::features::lessons::place::AnswerState;
 use crate::features::lessons::progress::StepOutcome;
 use crate::features::lessons::state::LessonState;
 use crate::features::lessons::{LessonAction, LoadState, homework, slide, steps};
-use crate::lesson::data::Part;
 use crate::model::action::{Action, LeaveAction, PageAction};
 use crate::words::language::{Phrase, phrase};
 
@@ -19,7 +18,7 @@ pub fn of(lesson: &LessonState, course: &Course, is_playing: bool, is_presented:
     stops.title = title(lesson, course);
     stops.list = list(lesson, course);
     stops.extras = extras(lesson, is_playing);
-    stops.is_unfinished = !is_done(lesson) && !lesson.is_in_lecture();
+    stops.is_unfinished = !lesson.is_done() && !lesson.is_in_lecture();
     stops.next = next(lesson, course, is_playing);
     let can_hide_answer = is_presented && lesson.at().answer != AnswerState::Open;
     stops.back = stops
@@ -91,14 +90,6 @@ fn turn(label: &Phrase, direction: Direction) -> Control<Action> {
     Control::new(label.text(), Action::GoToStop(direction))
 }
 
-fn is_done(lesson: &LessonState) -> bool {
-    match lesson.step().map(|step| &step.part) {
-        Some(Part::Read) => true,
-        Some(Part::Ask(_)) => matches!(lesson.at().answer, AnswerState::Told(..)),
-        Some(Part::Do(_) | Part::Challenge(_)) | None => matches!(lesson.at().reached, Some(Ok(_))),
-    }
-}
-
 fn next(lesson_state: &LessonState, course: &Course, is_playing: bool) -> Control<Action> {
     if lesson_state.is_in_lecture() {
         return if lesson_state.has_ended_plan() {
@@ -122,7 +113,7 @@ fn next(lesson_state: &LessonState, course: &Course, is_playing: bool) -> Contro
         control(&phrase!("lesson.done"), LessonAction::Leave)
     } else if lesson_state.at().step + 1 < lesson.steps.len() {
         turn(
-            &if is_done(lesson_state) { phrase!("dock.next") } else { phrase!("lesson.skip_step") },
+            &if lesson_state.is_done() { phrase!("dock.next") } else { phrase!("lesson.skip_step") },
             Direction::Onward,
         )
     } else if lesson_state.is_generated() {

@@ -185,6 +185,21 @@ fn a_missed_question_is_put_right_at_the_end_and_the_lesson_gets_its_mark() {
 }
 
 #[test]
+fn only_the_last_step_lists_the_missing_ones() {
+    let mut model = lesson("nobody-leads-yet");
+    (0..STEPS).for_each(|step| learn(&mut model, LessonAction::Step(step)));
+    for (step, expected) in [(0, None), (STEPS - 1, Some(STEPS - 2))] {
+        learn(&mut model, LessonAction::Step(step));
+        answer(&mut model, true);
+        let listed = match remaining::find(model.open_lesson(), &model.visitor.course) {
+            Remaining::Steps(steps) => Some(steps.len()),
+            Remaining::Nothing | Remaining::ThisStep => None,
+        };
+        assert_eq!(listed, expected);
+    }
+}
+
+#[test]
 fn going_back_to_an_answered_question_shows_its_answer() {
     let mut model = lesson("nobody-leads-yet");
     answer(&mut model, false);
