@@ -59,6 +59,15 @@ const ORDERED_TASKS: &[(&str, &str)] = &[
     ("unknown-and-impossible", "The order matters"),
 ];
 
+/// Runs that do what their task's text asks in another way than the solution, and must solve it.
+const RIGHT_RUNS: &[(&str, &str)] = &[
+    ("18-in-the-wild: c1 write x=1 OK", "disk S1 usual; disk S2 usual; run 6s"),
+    ("18-in-the-wild: S1 commit>=50 term<=40", "set prevote=on; run 3s; run 3s"),
+    ("18-in-the-wild: S1 commit>=50 term<=40", "set stickiness=on; run 3s; run 3s"),
+    ("lose-an-uncommitted-write", "timeout S2; settle; heal; timeout S3; settle"),
+    ("lose-an-uncommitted-write", "timeout S2; timeout S2; heal; settle"),
+];
+
 /// Runs that contradict their task's text, and must not solve it.
 const WRONG_RUNS: &[(&str, &str)] = &[
     ("01-one-server: S1 holds x=1", "INCR x; SET y 5; run 1s"),
@@ -304,6 +313,18 @@ fn the_solution_still_wins_after_a_press_on_write_unless_the_text_gives_the_orde
         }
     });
     assert_eq!(spoiled, ORDERED_TASKS.iter().map(|(name, _)| name.to_string()).collect());
+}
+
+#[test]
+fn runs_that_do_what_the_text_asks_reach_the_goal() {
+    let mut tried = 0;
+    each_exercise(|exercise| {
+        for (name, run) in RIGHT_RUNS.iter().filter(|(name, _)| *name == exercise.name) {
+            assert!(solves(&exercise.start, &parse_run(run)), "{name}: {run}");
+            tried += 1;
+        }
+    });
+    assert_eq!(tried, RIGHT_RUNS.len());
 }
 
 #[test]

@@ -105,7 +105,7 @@ const CLOSINGS: &[Closing] = &[
     ("lose-an-uncommitted-write", "the client was never told OK", |run| {
         let write = &run.requests[0];
         run.has_note(1, |note| matches!(note, Note::Deleted { from: Index(2), .. }))
-            && run.find_in_log(1, write).is_none()
+            && run.find_in_log(1, write) != Some(Index(2))
             && run.applied_indexes(write).is_empty()
             && run.confirmed_writes().next().is_none()
     }),

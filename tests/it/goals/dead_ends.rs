@@ -16,11 +16,7 @@ const DEAD_ENDS: &[(&str, &str, &str)] = &[
         "cut S2 -> S1; cut S3 -> S1; SET x 1; run 100ms",
         "S3 already has the command SET x 1 (entry 2), and its log had to end before that",
     ),
-    (
-        "lose-an-uncommitted-write",
-        "timeout S2; timeout S2; settle",
-        "S1 needs entry 2 from term 2, but no log has such an entry, and nobody can lead that term any more",
-    ),
+    ("lose-an-uncommitted-write", "timeout S2; timeout S2; settle", ""),
     ("lose-an-uncommitted-write", "timeout S2; settle; timeout S3; settle", ""),
     (
         "lose-an-uncommitted-write",
