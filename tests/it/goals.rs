@@ -73,6 +73,10 @@ const WRONG_RUNS: &[(&str, &str)] = &[
     ("01-one-server: S1 holds x=1", "INCR x; SET y 5; run 1s"),
     ("01-one-server: S1 state=crashed last=2", "kill S1; DECR x; SET y 5; run 3s"),
     ("07-partitions: c2 write x=C OK", "c3: SET x C @S3; c2: SET y 1 @S3; run 1s"),
+    ("17-handing-over: leader S2", "transfer S3; run 200ms; transfer S2; run 200ms"),
+    ("18-in-the-wild: S1 commit>=50 term<=40", "set duplicate=100%; run 2s; run 2s; run 2s; run 2s; run 2s"),
+    ("18-in-the-wild: S1 commit>=50 term<=40", "set checkquorum=on; run 5s; run 5s; run 5s; run 5s"),
+    ("18-in-the-wild: c1 write x=1 OK", "set timers=off; timeout S1; run 2s; timeout c1; run 1s; timeout c1; run 3s"),
     (
         "18-in-the-wild: c1 write x=1 OK",
         "cut c1 - S1; cut c1 - S2; cut c1 - S3; disk S1 usual; disk S2 usual; c2: SET y 1; run 3s",
