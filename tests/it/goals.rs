@@ -76,7 +76,10 @@ const WRONG_RUNS: &[(&str, &str)] = &[
     ("17-handing-over: leader S2", "transfer S3; run 200ms; transfer S2; run 200ms"),
     ("18-in-the-wild: S1 commit>=50 term<=40", "set duplicate=100%; run 2s; run 2s; run 2s; run 2s; run 2s"),
     ("18-in-the-wild: S1 commit>=50 term<=40", "set checkquorum=on; run 5s; run 5s; run 5s; run 5s"),
-    ("18-in-the-wild: c1 write x=1 OK", "set timers=off; timeout S1; run 2s; timeout c1; run 1s; timeout c1; run 3s"),
+    (
+        "18-in-the-wild: c1 write x=1 OK",
+        "set timers=off; timeout S1; run 2s; timeout c1; run 1s; timeout c1; run 3s",
+    ),
     (
         "18-in-the-wild: c1 write x=1 OK",
         "cut c1 - S1; cut c1 - S2; cut c1 - S3; disk S1 usual; disk S2 usual; c2: SET y 1; run 3s",

@@ -373,7 +373,8 @@ fn codes_are_judged_by_the_edition_for_which_they_were_made() {
     let (course, _) = Course::read(&files(), &lists());
     assert!(course.earlier_editions.len() >= 2);
     let read = |file: &str| fs::read_to_string(folder().join("../tests/specimens").join(file)).unwrap();
-    let codes = read("codes.txt") + &read("616182f5/codes.txt") + &read("1884b4c1/codes.txt");
+    let codes =
+        ["codes.txt", "616182f5/codes.txt", "1884b4c1/codes.txt", "4f921505/codes.txt"].map(read).concat();
     for edition in &course.earlier_editions {
         let id = &edition.challenge.id;
         let mut codes = codes.lines().filter_map(|line| Code::read(line).ok());
