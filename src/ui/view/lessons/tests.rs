@@ -28,7 +28,8 @@ fn the_bold_readings_show_the_point_of_their_step() {
         ("06-committed", "three-of-five", false, ""),
         ("06-committed", "three-of-five", true, "S1 data: x = 1"),
         ("06-committed", "the-news-spreads", true, "S1 commitIndex 2, S2 commitIndex 2"),
-        ("06-committed", "committed-is-for-ever", true, ""),
+        ("06-committed", "committed-is-for-ever", true, "S2 data: x = 1"),
+        ("06-committed", "not-committed-is-not-safe", true, ""),
         ("08-repairing-logs", "a-shortcut", true, "S6 11→10→9→8, S7 11→7"),
         ("08-repairing-logs", "what-the-leader-did-to-its-own-log", false, deleted),
     ] {
