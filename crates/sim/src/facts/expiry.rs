@@ -97,10 +97,17 @@ pub fn find_expiring_keys(cluster: &Cluster, index: Index, entry: &Entry) -> Opt
     Some((keys.next()?.clone(), 1 + keys.count()))
 }
 
-/// Returns whether a leader has put a read into its log, so that the entry advances the log's time.
-pub fn has_advanced_log_time(call: &Call) -> bool {
-    let is_asked_for = call.operation.how == ReadMode::AsSet && call.read_mode == Reads::Log;
-    call.operation.command.reads_only() && call.observed.appended_in.0 > 0 && !is_asked_for
+/// Returns whether a leader puts a read into its log, so that the entry advances the log's time. For `TTL`, that is known
+/// before the read arrives.
+pub fn advances_log_time(cluster: &Cluster, call: &Call) -> bool {
+    let Operation { command, how, .. } = &*call.operation;
+    let is_asked_for = *how == ReadMode::AsSet && call.read_mode == Reads::Log;
+    let is_for_leader = *how == ReadMode::AsSet && !call.is_local_read();
+    let will_take_entry = call.end.is_none()
+        && is_for_leader
+        && command.reads_time()
+        && (cluster.settings.expiry || cluster.is_replay());
+    command.reads_only() && !is_asked_for && (call.observed.appended_in.0 > 0 || will_take_entry)
 }
 
 /// Returns how much longer a key lives than `TTL` has answered, because a fast clock has moved the log's time beyond the

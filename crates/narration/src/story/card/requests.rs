@@ -193,9 +193,9 @@ fn describe_other_side(now: &Situation, write: &Trace) -> Option<(Phrase, Phrase
 
 fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
     let mode = (call.operation.how == ReadMode::AsSet).then_some(call.read_mode);
-    let took_entry = facts::has_advanced_log_time(call);
+    let takes_entry = facts::advances_log_time(now.cluster, call);
     let (title, text) = match mode {
-        _ if took_entry => (phrase!("card.read.log"), phrase!("card.read.time.text")),
+        _ if takes_entry => (phrase!("card.read.log"), phrase!("card.read.time.text")),
         Some(Reads::Index) if now.scene.all_voters().len() == 1 => {
             (phrase!("card.read"), phrase!("card.read.alone"))
         }
@@ -215,7 +215,7 @@ fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
             return Card::new(title, text, phrase!("card.read.waits", s = call.asked))
                 .with_line(Line::Nothing);
         }
-        Reply::Answered(..) => match mode == Some(Reads::Index) && !took_entry {
+        Reply::Answered(..) => match mode == Some(Reads::Index) && !takes_entry {
             true => phrase!("card.read.checked", s = answerer),
             false => phrase!("card.read.answered", s = answerer),
         },

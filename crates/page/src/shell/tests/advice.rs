@@ -271,3 +271,17 @@ fn the_menu_of_a_link_explains_the_vote_that_was_refused_on_it() {
     assert!(explain(1, 3).is_some_and(|it| it.contains("log was too short")));
     assert_eq!(explain(1, 2), None);
 }
+
+#[test]
+fn a_read_is_explained_by_the_path_that_it_takes() {
+    for (lines, text) in [
+        ("GET x", "card.read.text"),
+        ("TTL x", "card.read.time.text"),
+        ("TTL x; run 100ms", "card.read.time.text"),
+        ("TTL x @S2 local", "card.read.other.text"),
+    ] {
+        let model = after(3, lines);
+        let card = crate::features::guide::advise(&model.run_page()).and_then(|(_, card)| card);
+        assert_eq!(card.unwrap().text.name, text, "{lines}");
+    }
+}
