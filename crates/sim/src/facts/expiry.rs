@@ -12,7 +12,7 @@ use crate::sim::machine::Machine;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{Operation, ReadMode};
 use crate::store::system::SystemCommand;
-use crate::store::{Bytes, Command, Store};
+use crate::store::{Bytes, Command, Response, Store};
 
 /// How far the log's time must be from a server's clock before an answer of `TTL` looks wrong.
 const MIN_NOTICED_LAG: Micros = Micros::millis(1_000);
@@ -110,16 +110,12 @@ pub fn advances_log_time(cluster: &Cluster, call: &Call) -> bool {
     command.reads_only() && !is_asked_for && (call.observed.appended_in.0 > 0 || will_take_entry)
 }
 
-/// Returns how much longer a key lives than `TTL` has answered, because a fast clock has moved the log's time beyond the
-/// clock of the server that answered. Returns `None` for other reads, and once the answer would be another.
+/// Returns how much longer a key had to live than `TTL` answered, because a fast clock had moved the log's time beyond the
+/// clock of the server that answered. Returns `None` for other reads.
 pub fn find_log_time_lead(cluster: &Cluster, call: &Call) -> Option<Micros> {
-    let command = Some(&call.operation.command).filter(|it| it.reads_time() && it.reads_only())?;
-    let machine = cluster.machines.get(&call.asked).filter(|_| !cluster.is_replay())?;
-    let store = &machine.host.as_ref()?.store;
-    let lead = Micros(store.clock().checked_sub(machine.clock.local_time(cluster.now).0)?);
-    let is_current = matches!(Reply::of(call), Reply::Answered(it, _) if *it == store.read(command, None));
-    let has_deadline = command.parts().iter().any(|part| !list_deadlines(store, part).is_empty());
-    (lead >= MIN_NOTICED_LAG && is_current && has_deadline).then_some(lead)
+    let lead = call.observed.log_time_lead;
+    let is_countdown = matches!(Reply::of(call), Reply::Answered(Response::Lasts(Some(_)), _));
+    (lead >= MIN_NOTICED_LAG && is_countdown && !cluster.is_replay()).then_some(lead)
 }
 
 /// Returns the leader, and by how much the log's time is ahead of its clock. The log's time stands still until the clock has
@@ -145,10 +141,9 @@ impl LogTimeLag {
     /// Returns `None` if the lag made no difference to a read, or if a later entry has ended the lag.
     pub fn of(cluster: &Cluster, call: &Call) -> Option<LogTimeLag> {
         let Operation { command, revision: None, .. } = &*call.operation else { return None };
-        let end = call.end.as_ref().filter(|_| command.reads_only() && !cluster.is_replay())?;
-        let machine = cluster.machines.get(&call.asked)?;
-        let store = &machine.host.as_ref()?.store;
-        let answered_at = machine.clock.local_time(cluster.now).0.saturating_sub((cluster.now - end.at).0);
+        call.end.as_ref().filter(|_| command.reads_only() && !cluster.is_replay())?;
+        let store = &cluster.machines.get(&call.asked)?.host.as_ref()?.store;
+        let answered_at = call.observed.answered_at.0;
         if !store.is_outdated(command, answered_at) {
             return None;
         }

@@ -8,7 +8,7 @@ use super::cluster::Cluster;
 use super::effect::Effect;
 use super::event::Outcome;
 use super::statement::{ClientId, Operation};
-use crate::raft::{Index, ServerId, Term};
+use crate::raft::{Index, Micros, ServerId, Term, Time};
 use crate::store::Response;
 
 /// The number of a client's latest calls among which a repeated request is looked for.
@@ -26,6 +26,10 @@ pub(crate) struct Observed {
     /// `None` unless a second entry with this request was applied.
     pub repeat: Option<Repeat>,
     pub freshness: Freshness,
+    /// What the server's clock showed when it answered a read; zero until then.
+    pub answered_at: Time,
+    /// How far the log's time was ahead of that clock; zero if it wasn't, or if no key had a time to live.
+    pub log_time_lead: Micros,
     /// What a write did to the data; `None` until a store has applied it.
     pub effect: Option<Effect>,
     /// Whether the server that last turned the request away was a leader.
@@ -101,14 +105,21 @@ impl Cluster {
         }
     }
 
-    /// Notes whether a server that answers a read lacks entries that were applied before the read began.
+    /// Notes the clock of a server that answers a read, and whether that server lacks entries that were applied before the
+    /// read began.
     pub(super) fn observe_answer(&mut self, server: ServerId, id: ClientId, sequence: u64) {
-        let Some(host) = self.machines.get(&server).and_then(|machine| machine.host.as_ref()) else { return };
+        let Some(machine) = self.machines.get(&server) else { return };
+        let Some(host) = &machine.host else { return };
         let applied = Index(host.store.applied());
-        if let Some(call) = self.open_call_mut(id, sequence)
-            && applied < call.observed.applied_before
-            && call.operation.command.reads_only()
-        {
+        let local_time = machine.clock.local_time(self.now);
+        let lead = host.store.next_deadline().map_or(0, |_| host.store.clock().saturating_sub(local_time.0));
+        let Some(call) = self.open_call_mut(id, sequence).filter(|it| it.operation.command.reads_only())
+        else {
+            return;
+        };
+        call.observed.answered_at = local_time;
+        call.observed.log_time_lead = Micros(lead);
+        if applied < call.observed.applied_before {
             call.observed.freshness = Freshness::MaybeOld;
         }
     }

@@ -290,5 +290,17 @@ fn ttl_says_why_a_key_lives_longer_after_a_clock_has_jumped() {
     let answers = replies(&model);
     let answer =
         answers.iter().find(|it| it.starts_with("TTL lock")).unwrap_or_else(|| panic!("{answers:?}"));
-    assert!(answer.contains("More is really left") && answer.contains("ahead of S2's clock"), "{answer}");
+    assert!(answer.contains("More was really left") && answer.contains("ahead of S2's clock"), "{answer}");
+}
+
+#[test]
+fn a_later_jump_of_a_clock_leaves_an_answer_as_it_was() {
+    for (read, jump) in [("TTL lock", "clock S1 -60s"), ("GET lock", "clock S1 +60s")] {
+        let mut model = paused_cluster(3, true);
+        enter_all(&mut model, &["run 2s", "SET lock a EX 9", "run 200ms", read, "run 200ms", jump]);
+        let cluster = &model.run().timeline.frame().cluster;
+        let mut calls = cluster.clients.values().filter_map(|client| client.latest());
+        let call = calls.find(|call| call.operation.command.reads_only()).unwrap();
+        assert_eq!(crate::story::answers::describe_log_time(cluster, call), None, "{read}");
+    }
 }
