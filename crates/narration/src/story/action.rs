@@ -202,7 +202,10 @@ fn crash_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let Some(leader) = scene.leader else {
         return (title, phrase!("story.crash.nobody"), Vec::new());
     };
-    let hint = if facts::is_indispensable(cluster, leader) && !prospects::has_open_change(cluster) {
+    let stops_everything = facts::is_indispensable(cluster, leader)
+        && !prospects::has_open_change(cluster)
+        && !cluster.rules.are_modified();
+    let hint = if stops_everything {
         phrase!("story.crash.stops")
     } else if is_predictable(cluster) && facts::has_successor(cluster, leader) {
         phrase!("story.crash.hint")

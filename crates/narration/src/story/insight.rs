@@ -15,6 +15,7 @@ use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
+use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, ReadMode, Statement};
 use crate::why::entry::{Verdict, entry_status};
 use crate::why::{self, Explanation, RootCause, Subject, defeats, elections, stalls};
@@ -218,7 +219,8 @@ fn explain_old_value(cluster: &Cluster, events: &[Event]) -> Option<Reason> {
         .values()
         .filter_map(|client| client.latest())
         .find(|call| call.invoked_in == action)?;
-    let advice = (read.operation.how == ReadMode::Local).then(|| phrase!("helps.read.local"));
+    let is_chosen = read.operation.how == ReadMode::Local && cluster.settings.reads != Reads::Local;
+    let advice = is_chosen.then(|| phrase!("helps.read.local"));
     Some(Reason {
         advice: join_sentences(advice),
         ..without_advice(&news::describe_old_value(read)?, &phrase!("follows.read.old"))

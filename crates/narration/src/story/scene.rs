@@ -154,7 +154,7 @@ impl Scene {
     pub(super) fn is_stuck(&self, cluster: &Cluster) -> bool {
         let is_blocked =
             self.stuck_leader().is_some_and(|leader| prospects::blocks_elections(cluster, leader));
-        is_blocked
+        is_blocked && !facts::commits_alone(cluster)
             || self.outdated_hubs(cluster).is_some()
             || self.majority_side.is_none() && prospects::is_hopeless(cluster, &|_| true)
     }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
     Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, are_majority,
-    can_save_change, has_left, is_lost_for_good, is_removed, list_learners, may_lead, prospects,
-    reaches_majority, running_server, running_servers, would_win,
+    can_save_change, commits_alone, has_left, is_lost_for_good, is_removed, list_learners, may_lead,
+    prospects, reaches_majority, running_server, running_servers, would_win,
 };
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
@@ -338,6 +338,13 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         let host = cluster.machines.get(other).and_then(|machine| machine.host.as_ref());
         host.is_some_and(|host| host.server.current_term > server.current_term)
     });
+    if commits_alone(cluster) {
+        let (advice, remedy) = reach.remedy(cluster);
+        let consequence = vec![phrase!("follows.leader.alone", s = id)];
+        return Some(
+            Sentences { cause: reach.causes(), consequence, advice }.explain(reach.root_cause(), remedy),
+        );
+    }
     let (needed, voters, reached) = (majority(reach.voters), reach.voters, reach.available.len());
     let slow_disks =
         reach.disk_stuck.iter().filter(|id| cluster.machines[id].disk.fault != Some(DiskFault::Full));

@@ -43,7 +43,7 @@ pub(super) fn explain(
 /// Explains an answer that is not linearizable.
 fn explain_answer(cluster: &Cluster, before: &[Event]) -> Option<Explanation> {
     let (client, call) = ended_call(cluster, before.last()?)?;
-    explain_repetition(cluster, before).or_else(|| explain_read(before, client, call))
+    explain_repetition(cluster, before).or_else(|| explain_read(cluster, before, client, call))
 }
 
 /// Returns the call that ended in this event.
@@ -57,7 +57,7 @@ fn ended_call<'a>(cluster: &'a Cluster, event: &Event) -> Option<(ClientId, &'a 
 }
 
 /// Explains a stale answer by a local read; `None` if the call was not one.
-fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Explanation> {
+fn explain_read(cluster: &Cluster, before: &[Event], client: ClientId, call: &Call) -> Option<Explanation> {
     let operation = &call.operation;
     let by_setting = operation.how == ReadMode::AsSet && call.read_mode == Reads::Local;
     if !operation.command.reads_only() || !(by_setting || operation.how == ReadMode::Local) {
@@ -82,11 +82,13 @@ fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Expla
         false if was_cut_off(before, s, newest) => phrase!("follows.read.cut", s = s, leader = newest),
         false => phrase!("follows.read.behind", s = s, leader = newest),
     };
-    let (help, remedy) = match by_setting {
+    let (help, mut remedy) = match by_setting {
         true => (phrase!("helps.reads"), vec![Statement::Set(vec![Setting::Reads(Reads::Index)])]),
         false => (phrase!("helps.read.local"), Vec::new()),
     };
-    let sentences = Sentences { cause: vec![cause], consequence: vec![consequence], advice: vec![help] };
+    let mut advice = vec![help];
+    advice.extend(remove_other_causes(cluster, &mut remedy));
+    let sentences = Sentences { cause: vec![cause], consequence: vec![consequence], advice };
     Some(sentences.explain(RootCause::LocalReads, remedy))
 }
 

@@ -10,6 +10,11 @@ use crate::sim::statement::Party;
 
 pub const NORMAL_CLOCK_RATE: Share = Share(1_000_000);
 
+/// Returns whether a rule is switched off.
+pub fn is_rule_off(cluster: &Cluster, rule: Rule) -> bool {
+    cluster.rules.broken().any(|broken| broken == rule)
+}
+
 /// Whether a server handles messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProcessState {

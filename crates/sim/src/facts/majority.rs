@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use super::{configuration, running_server, running_servers, would_win};
+use super::{configuration, is_rule_off, running_server, running_servers, would_win};
 use crate::raft::ServerId;
 use crate::raft::configuration::Configuration;
 use crate::raft::quorum::majority;
+use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
 use crate::sim::cluster::Cluster;
 
@@ -132,6 +133,11 @@ pub fn reaches_majority(cluster: &Cluster, id: ServerId) -> bool {
     let reaches_current = |current| are_majority(current, |other| cluster.can_talk(id, other));
     Majority::in_reach(cluster, server).is_reached()
         && (configuration(cluster).is_some_and(reaches_current) || would_win(cluster, server))
+}
+
+/// Returns whether a running leader commits without a majority, because the rule that demands one is off.
+pub fn commits_alone(cluster: &Cluster) -> bool {
+    is_rule_off(cluster, Rule::MajorityCommits) && running_servers(cluster).any(Server::is_leader)
 }
 
 /// Returns whether a server is a leader, or has an election timer.

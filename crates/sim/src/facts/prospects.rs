@@ -91,7 +91,8 @@ pub fn is_hopeless(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bo
         would_win(cluster, hub)
             || may_lead(hub) && spreading.iter().any(|it| are_majority(it, |id| cluster.can_talk(hub.id, id)))
     };
-    !running_servers(cluster).filter(|server| is_among(server.id)).any(has_chance)
+    !super::commits_alone(cluster)
+        && !running_servers(cluster).filter(|server| is_among(server.id)).any(has_chance)
 }
 
 /// Returns the configurations that may still be replicated to other servers. These are the configuration in the most

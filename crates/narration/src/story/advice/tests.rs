@@ -243,6 +243,7 @@ fn the_buttons_promise_only_what_is_sure() {
     assert_eq!(hint("partition S1 S2 S3 | S4 S5"), "See everything stop");
     assert_eq!(hint("kill S4; cut S2 - S3; cut S2 - S5; cut S3 - S5"), "See everything stop");
     assert_eq!(hint("set loss=30%"), "See what happens");
+    assert_eq!(hint("break majority-elects; kill S4; kill S5"), "See what happens");
     let hint = |lines: &str| offer(&play(lines).checked().cluster, Action::Start).hint;
     assert_eq!(hint("kill S2"), "See it catch up");
     assert_eq!(hint("kill S2; partition S2 | S1 S3 S4 S5"), "See what happens");

@@ -186,7 +186,7 @@ pub(crate) fn settled_leader(cluster: &Cluster) -> Option<&Server> {
 }
 
 /// Returns the server that a command is sent to; `None` while it has to wait for an election. If none can be won, a
-/// leader that can't save still takes it.
+/// leader that can't save still takes it. So does a leader that needs no majority.
 pub fn target(commands: &Commands, cluster: &Cluster) -> Option<ServerId> {
     let scene = Scene::of(cluster);
     let chosen = commands.target.filter(|id| scene.old_leader == Some(*id));
@@ -194,7 +194,9 @@ pub fn target(commands: &Commands, cluster: &Cluster) -> Option<ServerId> {
         .majority_side
         .as_ref()
         .is_some_and(|side| scene.leader.is_none_or(|leader| !side.contains(&leader)));
-    chosen.or(scene.working_leader()).or(scene.leader.filter(|_| !is_electing))
+    chosen
+        .or(scene.working_leader())
+        .or(scene.leader.filter(|_| !is_electing || facts::commits_alone(cluster)))
 }
 
 /// Returns the leader that commands could go to instead; `None` unless there are two.

@@ -91,6 +91,7 @@ fn describe_missing_leader(cluster: &Cluster, is_for_change: bool) -> Phrase {
         Some(_) if !is_for_change => phrase!("result.waits.successor"),
         Some(leader) if prospects::is_at_rest(leader) => phrase!("result.waits.turn"),
         Some(_) => phrase!("result.waits.change"),
+        None if facts::commits_alone(cluster) => phrase!("result.waits.successor"),
         None if scene.leader.is_some() => phrase!("result.waits.able_leader"),
         None => phrase!("result.waits.leader"),
     }

@@ -276,6 +276,7 @@ fn the_menu_of_a_link_explains_the_vote_that_was_refused_on_it() {
 fn a_read_is_explained_by_the_path_that_it_takes() {
     for (lines, text) in [
         ("GET x", "card.read.text"),
+        ("break read-confirms-leadership; GET x", "card.read.other.text"),
         ("TTL x", "card.read.time.text"),
         ("TTL x; run 100ms", "card.read.time.text"),
         ("TTL x @S2 local", "card.read.other.text"),
@@ -284,4 +285,15 @@ fn a_read_is_explained_by_the_path_that_it_takes() {
         let card = crate::features::guide::advise(&model.run_page()).and_then(|(_, card)| card);
         assert_eq!(card.unwrap().text.name, text, "{lines}");
     }
+}
+
+#[test]
+fn a_leader_that_needs_no_majority_gets_the_write_and_is_not_called_stuck() {
+    let mut model = after(5, "break majority-commits; partition S1 S2 | S3 S4 S5");
+    let cluster = &model.run().timeline.frame().cluster;
+    let explanation =
+        crate::why::why(cluster, &[], crate::why::Subject::Role(ServerId(1))).unwrap().explanation;
+    assert!(explanation.unwrap().consequence.starts_with("With a rule off, S1 confirms writes"));
+    super::stage::enter(&mut model, "SET x 1");
+    assert_eq!(newest_answer(&model).server, Some(ServerId(1)));
 }

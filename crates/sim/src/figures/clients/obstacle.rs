@@ -54,7 +54,7 @@ impl Obstacle {
             let Role::Leader(state) = &server.role else { continue };
             if !can_commit(cluster, server, true) {
                 obstacle = obstacle.or(can_commit(cluster, server, false).then_some(Obstacle::Disks));
-            } else if state.transfer.is_some() && !is_off(cluster, Rule::TransferStopsProposals) {
+            } else if state.transfer.is_some() && !facts::is_rule_off(cluster, Rule::TransferStopsProposals) {
                 obstacle = Some(Obstacle::Handover);
             } else if is_down && !is_established(cluster, server) {
                 obstacle = Some(Obstacle::NoLeader);
@@ -90,17 +90,13 @@ fn can_commit(cluster: &Cluster, leader: &Server, needs_disks: bool) -> bool {
             && facts::running_server(cluster, id).is_some_and(|it| it.current_term <= leader.current_term)
             && stores(id)
     };
-    if is_off(cluster, Rule::MajorityCommits) {
+    if facts::is_rule_off(cluster, Rule::MajorityCommits) {
         return stores(leader.id);
     }
     // Without early-send, a leader sends an entry only after it has written the entry itself. A failing disk crashes it.
     let sends_early = cluster.settings.server.early_send
         && cluster.machines[&leader.id].disk.fault != Some(DiskFault::Fails);
     (stores(leader.id) || sends_early) && is_quorum(cluster, leader, &acknowledges)
-}
-
-fn is_off(cluster: &Cluster, rule: Rule) -> bool {
-    cluster.rules.broken().any(|broken| broken == rule)
 }
 
 fn can_store(cluster: &Cluster, id: ServerId) -> bool {
