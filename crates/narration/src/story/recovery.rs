@@ -50,14 +50,20 @@ impl Recovery {
     }
 }
 
-/// Returns the member with the most up-to-date log on its disk; `None` if all disks are wiped. A crashed member counts only
-/// if all have crashed, because a new cluster is for when they never return.
+/// Returns the member with the most up-to-date log on its disk; `None` if all disks are wiped.
+///
+/// If starting the crashed members would restore the majority, a new cluster is for when they never return. They then count
+/// only if no member runs.
 pub fn find_survivor(cluster: &Cluster) -> Option<ServerId> {
+    let has_disk = |id: ServerId| cluster.machines.get(&id).is_some_and(|it| !it.disk.wiped);
+    let is_majority_wiped =
+        facts::configuration(cluster).is_some_and(|it| !facts::are_majority(it, has_disk));
     let members =
         cluster.machines.iter().filter(|(id, it)| !it.disk.wiped && !facts::is_removed(cluster, **id));
     let best = members.max_by_key(|(id, machine)| {
         let log = &machine.disk.durable.log;
-        (machine.host.is_some(), log.last_term(), log.last_index(), Reverse(**id))
+        let is_up = machine.host.is_some();
+        (is_up || is_majority_wiped, log.last_term(), log.last_index(), is_up, Reverse(**id))
     });
     best.map(|(id, _)| *id)
 }

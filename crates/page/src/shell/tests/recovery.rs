@@ -55,6 +55,14 @@ fn a_write_that_was_never_saved_takes_effect_and_is_named() {
 }
 
 #[test]
+fn beside_a_wiped_majority_the_best_disk_counts_even_if_its_server_is_down() {
+    let loss = "kill S1 S2 S3 S4; wipe S1; wipe S2; wipe S3; start S5; run 500ms";
+    let mut model = after(5, &format!("kill S5; SET x 1; run 300ms; {loss}"));
+    assert_eq!(find_offer(&model).unwrap().0, "New cluster from S4's data");
+    assert!(recover(&mut model).contains("It has every saved write."));
+}
+
+#[test]
 fn writes_from_the_set_up_are_missed_too() {
     let mut model = new_model();
     let given = r#"log="1:SET x 1" commit=1"#;
