@@ -147,10 +147,12 @@ impl<'a> Trace<'a> {
     /// Returns whether the write was saved, but is lost. That takes a broken rule or lost disks.
     pub fn is_erased(&self, cluster: &Cluster) -> bool {
         let request = Some((self.client.0, self.call.sequence));
-        let is_own =
-            |lost: &CommittedEntry| Some(lost.index) == self.committed_at && lost.request() == request;
+        // A write has no recorded index if another leader's entry was applied at that index first.
+        let is_own = |lost: &CommittedEntry| {
+            self.committed_at.is_none_or(|index| index == lost.index) && lost.request() == request
+        };
         self.committed_at.is_some() && self.copies.is_empty() && !cluster.is_replay()
-            || cluster.committed().lost().iter().any(is_own)
+            || self.state == WriteState::Saved && cluster.committed().lost().iter().any(is_own)
     }
 
     /// Returns where the write is. If its client sent it twice, that is the copy that has come furthest.

@@ -297,3 +297,12 @@ fn a_leader_that_needs_no_majority_gets_the_write_and_is_not_called_stuck() {
     super::stage::enter(&mut model, "SET x 1");
     assert_eq!(newest_answer(&model).server, Some(ServerId(1)));
 }
+
+#[test]
+fn a_saved_write_that_another_leader_has_overwritten_is_called_lost() {
+    let split = "break majority-commits; partition S1 S2 | S3 S4 S5; run 1s; SET y 1; run 200ms";
+    let model = after(5, &format!("{split}; c7: SET x 1 @S1; run 300ms; heal; run 1s"));
+    let items = &model.run().commands.transcript().items;
+    let answer = items.iter().filter_map(|it| it.answer()).find(|it| it.command.contains("SET x 1"));
+    assert_eq!(answer.unwrap().result, "Saved, and then lost.");
+}
