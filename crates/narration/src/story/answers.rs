@@ -72,16 +72,12 @@ impl Answer {
             ChangeState::Preparing | ChangeState::Saving if lacks_majority(cluster, request) => {
                 pending(phrase!("result.waits.majority"))
             }
+            ChangeState::Preparing if request.goal.takes_vote() => pending(phrase!("result.waits.voters")),
             ChangeState::Preparing if let Some(why) = obstacle => {
                 pending(phrase!("result.waits.for", why = why))
             }
             ChangeState::Preparing | ChangeState::Saving if joins_side(cluster, request) => {
                 pending(phrase!("result.joins_side", s = request.leader))
-            }
-            ChangeState::Preparing
-                if matches!(request.goal, ChangeGoal::Members(Change::Remove(_) | Change::Demote(_))) =>
-            {
-                pending(phrase!("result.waits.voters"))
             }
             ChangeState::Preparing | ChangeState::Saving => pending(under_way),
             ChangeState::Undoing => pending(phrase!("result.undoing")),
@@ -178,7 +174,8 @@ fn describe_past_obstacle(obstacle: ChangeObstacle) -> Phrase {
 /// Says why a change wasn't carried out. It takes no cluster, because nothing that happens later may change the reason.
 pub(super) fn describe_failure(request: &ChangeRequest, why: ChangeFailure) -> Phrase {
     if let Some(obstacle) = request.obstacle {
-        return describe_past_obstacle(obstacle);
+        let why = describe_past_obstacle(obstacle);
+        return if request.goal.takes_vote() { phrase!("result.why.too_few", why = why) } else { why };
     }
     match why {
         ChangeFailure::TooSlow => phrase!("result.why.slow"),

@@ -15,6 +15,7 @@ use crate::raft::membership::Change;
 use crate::raft::message::Message;
 use crate::raft::note::{GivenUp, Note};
 use crate::raft::progress::Leader;
+use crate::raft::quorum::majority;
 use crate::raft::server::{Effect, Role};
 use crate::raft::{Index, ServerId, Term, Time};
 
@@ -79,7 +80,8 @@ pub enum ChangeFailure {
     TakenBack,
 }
 
-/// Why a server can't do its part in a change: catch up in order to join, or take over as the leader.
+/// Why a server can't do its part in a change: catch up in order to join, complete the majority of the voters
+/// that stay, or take over as the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChangeObstacle {
     Off(ServerId),
@@ -105,6 +107,13 @@ struct ChangeEntries {
     is_joint: bool,
     /// The configuration that takes the change back; `None` if there is none.
     undo: Option<Index>,
+}
+
+impl ChangeGoal {
+    /// Returns whether it removes or demotes a server, so that it depends on the voters that stay.
+    pub fn takes_vote(&self) -> bool {
+        matches!(self, ChangeGoal::Members(Change::Remove(_) | Change::Demote(_)))
+    }
 }
 
 impl ChangeState {
@@ -196,7 +205,11 @@ impl Cluster {
             ChangeGoal::Members(Change::Reconfigure(voters)) => {
                 voters.difference(&members.voters).copied().collect()
             }
-            ChangeGoal::Members(Change::Demote(_) | Change::Remove(_)) => Vec::new(),
+            ChangeGoal::Members(Change::Demote(leaving) | Change::Remove(leaving)) => {
+                let staying = Vec::from_iter(members.voters.iter().copied().filter(|id| id != leaving));
+                let reached = staying.iter().filter(|id| self.can_talk(leader, **id)).count();
+                if reached < majority(staying.len()) { staying } else { Vec::new() }
+            }
             ChangeGoal::Handover(to) => vec![*to],
         };
         needed.into_iter().filter(|id| members.contains(*id)).find_map(|id| match self.machines.get(&id)? {

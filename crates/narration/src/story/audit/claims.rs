@@ -42,6 +42,7 @@ const GENERAL: &[&str] = &[
     "card.saved.text",
     "card.started.snapshot",
     "card.started.text",
+    "card.stays.text",
     "card.stop_loss",
     "card.write.joint.text",
     "card.switch_off",

@@ -71,6 +71,7 @@ pub(super) fn about_change(facts: &Facts, change: &AskedChange, name: &str) -> O
         | "result.why.paused.past"
         | "result.why.cut.past"
         | "result.why.slow"
+        | "result.why.too_few"
         | "result.why.leader"
         | "result.why.replaced"
         | "result.why.taken_back" => AnswerState::Failed,

@@ -59,6 +59,7 @@ pub(super) fn removed(now: &Situation, id: ServerId) -> Card {
                 if standing == Standing::Member
                     || !matches!(request.state, ChangeState::Preparing | ChangeState::Saving) =>
             {
+                let text = if request.obstacle.is_some() { phrase!("card.stays.text") } else { text };
                 card_with_outcome(phrase!("card.stays", s = id), text, now, request)
             }
             Some(_) | None => {

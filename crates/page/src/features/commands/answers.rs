@@ -579,7 +579,10 @@ fn change(timeline: &Timeline, statement: &Statement, at: Time, event: Option<Ev
             (label.to_string(), Action::Command(action::Command::Offered(statement.to_string())))
         });
     }
-    if let Some(obstacle) = ChangeObstacle::of(cluster, request)
+    let obstacle = ChangeObstacle::of(cluster, request);
+    // Another try would fail in the same way.
+    answer.offer.take_if(|_| answer.has_failed && obstacle.is_some());
+    if let Some(obstacle) = obstacle
         && let Some(remedy) = obstacle.remedy(cluster)
         // A change that has ended offers to repair only the fault that it met, and only once.
         && (request.state.is_open()

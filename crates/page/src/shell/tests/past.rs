@@ -25,6 +25,11 @@ fn a_change_keeps_the_reason_that_it_had() {
         ("add S4; disk S4 full", "kill S4", "Joined without a vote. Answers took too long."),
         ("add S4; kill S4", "start S4", "Joined without a vote. S4 was off."),
         ("add S4 learner", "kill S4", "Joined without a vote."),
+        (
+            "kill S3; run 1s; remove S2",
+            "start S3",
+            "Not done. Too few would be left for a majority: S3 was off.",
+        ),
         ("transfer S2; pause S2; cut S1 - S2", "kill S2", "Not done. S2 was paused."),
         ("add S4; kill S1", "add S4", "Didn't join. Its leader crashed or was replaced."),
     ] {
