@@ -253,8 +253,11 @@ fn explain_obstacle(cluster: &Cluster) -> Option<Diagnosis> {
     let request = facts::recent_changes(cluster).next().filter(|it| it.state == ChangeState::Preparing)?;
     let obstacle = ChangeObstacle::of(cluster, request)?;
     let remedy = obstacle.remedy(cluster);
+    let mut consequence = vec![phrase!("follows.obstacle", s = request.leader)];
+    if let ChangeObstacle::Off(id) = obstacle {
+        consequence.extend(why::majority::describe_wiped(cluster, &[id]));
+    }
     let advice = match obstacle {
-        ChangeObstacle::Off(id) if remedy.is_none() => phrase!("helps.wiped", servers = id, n = 1usize),
         ChangeObstacle::Off(id) => phrase!("helps.start", servers = id),
         ChangeObstacle::Paused(id) => phrase!("helps.resume", servers = id),
         ChangeObstacle::Cut(_) => phrase!("helps.heal"),
@@ -265,9 +268,11 @@ fn explain_obstacle(cluster: &Cluster) -> Option<Diagnosis> {
         ChangeObstacle::Cut(_) => RootCause::Cut,
     };
     let reason = Reason {
-        advice: advice.to_string(),
+        cause: describe_obstacle(obstacle).to_string(),
+        consequence: join_sentences(consequence),
+        advice: join_sentences(remedy.is_some().then_some(advice)),
         remedy: Vec::from_iter(remedy),
-        ..without_advice(&describe_obstacle(obstacle), &phrase!("follows.obstacle", s = request.leader))
+        advises_new_cluster: false,
     };
     Some(Diagnosis { reason, fault: Some(Fault::Root(root)) })
 }

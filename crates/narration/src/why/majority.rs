@@ -246,12 +246,8 @@ impl Reachability {
         advice: &mut Vec<Phrase>,
         remedy: &mut Vec<Statement>,
     ) -> bool {
-        let wiped: Vec<ServerId> =
-            self.down.iter().copied().filter(|id| is_lost_for_good(cluster, *id)).collect();
-        if self.voters - wiped.len() < majority(self.voters)
-            && (remedy.is_empty() || 2 * wiped.len() > self.voters)
-        {
-            follows.push(phrase!("helps.wiped", servers = Slot::list(&wiped), n = wiped.len()));
+        let wiped = self.down.iter().filter(|id| is_lost_for_good(cluster, **id)).count();
+        if self.voters - wiped < majority(self.voters) && (remedy.is_empty() || 2 * wiped > self.voters) {
             *advice = vec![phrase!("helps.new_cluster")];
             remedy.clear();
         } else if self.voters - self.down.len() < majority(self.voters) {
@@ -310,23 +306,27 @@ pub(crate) fn find_way_out(cluster: &Cluster) -> Option<Change> {
 
 /// Returns the advice and the statements that bring the crashed servers in `down` back.
 ///
-/// A server whose disk was wiped gets only advice, because it can't start again while `Rule::NewDiskNewServer` is on. A
+/// A server whose disk was wiped is left out, because it can't start again while `Rule::NewDiskNewServer` is on. A
 /// failing disk is repaired before its server starts, or the server would crash again.
 fn restart(cluster: &Cluster, down: &[ServerId]) -> (Vec<Phrase>, Vec<Statement>) {
     let disk = |id: &ServerId| &cluster.machines[id].disk;
-    let (wiped, others): (Vec<ServerId>, Vec<ServerId>) =
-        down.iter().partition(|id| is_lost_for_good(cluster, **id));
+    let others: Vec<ServerId> = down.iter().copied().filter(|id| !is_lost_for_good(cluster, *id)).collect();
     let failing: Vec<ServerId> =
         others.iter().copied().filter(|id| disk(id).fault == Some(DiskFault::Fails)).collect();
     let advice = [
         (&failing, phrase!("helps.disks", servers = Slot::list(&failing))),
         (&others, phrase!("helps.start", servers = Slot::list(&others))),
-        (&wiped, phrase!("helps.wiped", servers = Slot::list(&wiped), n = wiped.len())),
     ];
     let advice =
         advice.into_iter().filter(|(servers, _)| !servers.is_empty()).map(|(_, help)| help).collect();
     let repairs = failing.iter().map(|id| Statement::Disk(*id, None));
     (advice, repairs.chain(others.iter().map(|id| Statement::Start(*id))).collect())
+}
+
+/// Names the crashed servers in `down` that can never start again; `None` if there are none.
+pub(crate) fn describe_wiped(cluster: &Cluster, down: &[ServerId]) -> Option<Phrase> {
+    let wiped: Vec<ServerId> = down.iter().copied().filter(|id| is_lost_for_good(cluster, *id)).collect();
+    (!wiped.is_empty()).then(|| phrase!("helps.wiped", servers = Slot::list(&wiped), n = wiped.len()))
 }
 
 /// Explains why a leader cannot commit; `None` if the server has a majority or is not a leader.
@@ -384,6 +384,7 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
     let is_beyond_repair = reach.voters - reach.down.len() < majority(reach.voters - 1)
         || reach.available.len() + reach.down.len() == reach.voters;
     let reach = reach.with_decisive_faults(cluster);
+    follows.extend(describe_wiped(cluster, &reach.down));
     let (mut advice, mut remedy) = reach.remedy(cluster);
     let mut advises_new_cluster = false;
     if way_out.is_some() {
@@ -485,6 +486,7 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
         ),
     }];
     follows.extend(best.describe_learners());
+    follows.extend(describe_wiped(cluster, &best.down));
     let (mut advice, mut remedy) = best.remedy(cluster);
     let advises_new_cluster =
         is_hopeless && best.describe_lasting_loss(cluster, &mut follows, &mut advice, &mut remedy);
@@ -504,7 +506,7 @@ fn explain_all_down(cluster: &Cluster) -> Option<Explanation> {
     let (advice, remedy) = restart(cluster, &ids);
     let sentences = Sentences {
         cause: vec![phrase!("cause.down", others = Slot::list(&ids), n = ids.len())],
-        consequence: vec![phrase!("follows.all_down")],
+        consequence: [phrase!("follows.all_down")].into_iter().chain(describe_wiped(cluster, &ids)).collect(),
         advice,
     };
     Some(sentences.explain(RootCause::Down(ids), remedy))

@@ -160,6 +160,13 @@ fn a_wiped_majority_needs_a_new_cluster() {
 }
 
 #[test]
+fn wiped_disks_are_part_of_the_problem_and_no_advice() {
+    let model = after(5, "kill S4 S5; remove S4; run 1s; kill S2; wipe S2; wipe S5; run 500ms");
+    assert!(diagnose(&model).reason.consequence.contains("S2 and S5 lost their disks"));
+    assert_eq!(list_repairs(&model)[0].text, "Change the voters with `remove S2`.");
+}
+
+#[test]
 fn health_settings_and_why_agree_on_timing() {
     for (lines, is_sound) in [
         ("set heartbeat=100ms latency=60ms", true),
