@@ -40,6 +40,11 @@ impl Clock {
         self.since = now;
     }
 
+    /// Returns whether its latest change was at this simulation time, and left it at zero.
+    pub fn was_set_to_zero(&self, at: Time) -> bool {
+        self.since == at && self.local_time_at_change == Time(0)
+    }
+
     /// Changes the rate from now on.
     pub(crate) fn set_rate(&mut self, rate: Share, now: Time) {
         self.local_time_at_change = self.local_time(now);

@@ -272,9 +272,20 @@ fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answe
     let newest = command.is_newest.then_some(statement);
     change(&run.timeline, statement, command.at, event)
         .or_else(|| newest.filter(|it| **it == Statement::Heal(None)).and_then(|_| lasting_loss(cluster)))
+        .or_else(|| clock_limit(cluster, statement, line.first().at))
         .or_else(|| lasting_disk_speeds(cluster, newest?))
         .or_else(|| etcd_differences(newest?))
         .or_else(|| scheduled_fault(&run.timeline, newest?))
+}
+
+/// Returns the answer to a statement at this time that has put a clock back as far as it goes; `None` for any other.
+fn clock_limit(cluster: &Cluster, statement: &Statement, at: Time) -> Option<Answer> {
+    let Statement::ClockJump { server, back: true, .. } = statement else { return None };
+    let mut named = cluster.machines.iter().filter(|(id, _)| *id == server || *server == ServerId::LEADER);
+    named.any(|(_, machine)| machine.clock.was_set_to_zero(at)).then(|| Answer {
+        detail: phrase!("result.clock_limit", span = words::span(at - Time(0))).to_string(),
+        ..result(phrase!("result.done"))
+    })
 }
 
 /// Returns the answer to `like etcd`; `None` for any other statement.

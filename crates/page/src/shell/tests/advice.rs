@@ -313,3 +313,10 @@ fn a_saved_write_that_another_leader_has_overwritten_is_called_lost() {
     let answer = items.iter().filter_map(|it| it.answer()).find(|it| it.command.contains("SET x 1"));
     assert_eq!(answer.unwrap().result, "Saved, and then lost.");
 }
+
+#[test]
+fn a_clock_that_stops_at_zero_says_so() {
+    let detail = |jump| newest_answer(&after(3, &format!("at 2s; clock S1 {jump}"))).detail;
+    assert_eq!(detail("-60s"), "But a clock can't go below zero, so it is only 2 s behind.");
+    assert_eq!(detail("-1s"), "");
+}
