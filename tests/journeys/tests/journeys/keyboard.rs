@@ -67,6 +67,8 @@ fn the_keys_work_after_a_command_a_caption_and_the_list_of_stops() {
         page.press_key("/").await;
         page.wait_until("document.activeElement.matches('textarea')").await;
         page.enter_line("SET a 1").await;
+        page.wait_until("document.activeElement.value === ''").await;
+        page.press_key("Escape").await;
         page.wait_until("!document.activeElement.matches('textarea')").await;
         page.press_key("b").await;
         page.wait_until("document.querySelector('button.blank')").await;

@@ -230,9 +230,9 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
         let reply = CommandReply::Mistake(None, mistake.reason);
         run.commands.list_command(&run.timeline, Unrecorded::of_text(Author::Typed, text.trim(), reply));
     }
-    // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
-    // command does.
+    // A field that lies over the ring would hide what the command does. Any other keeps the focus, or the letters of the
+    // next command would run as shortcuts.
     let covers_ring = cx.surface.is_small && cx.screen.tool() != Some(Tool::Commands);
-    let releases_field = (cx.surface.has_clicker() || covers_ring) && cx.screen.field.input.is_empty();
+    let releases_field = covers_ring && cx.screen.field.input.is_empty();
     cx.effects.extend(releases_field.then_some(Effect::LeaveLine));
 }

@@ -79,12 +79,13 @@ fn b_blanks_a_comparison_and_shows_it_again() {
 }
 
 #[test]
-fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
-    for (presents, line, releases) in
-        [(true, "SET a 1", true), (true, "SET", false), (false, "SET a 1", false)]
+fn while_presenting_enter_releases_the_field_only_if_it_covers_the_ring() {
+    for (is_small, line, releases) in
+        [(false, "SET a 1", false), (true, "SET a 1", true), (true, "SET", false)]
     {
         let mut model = new_model();
-        model.set_presenting(presents);
+        model.set_presenting(true);
+        model.surface.is_small = is_small;
         update(&mut model, Edit::Type(line.into()));
         update(&mut model, Command::Submit);
         assert_eq!(model.effects.contains(&Effect::LeaveLine), releases, "{line}");
