@@ -83,11 +83,15 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
         Picture::Logs => Some(phrase!("tool.show_ring")),
         Picture::History | Picture::Chart | Picture::Puzzle => None,
     };
+    // On a phone, this head belongs to the list of earlier commands, and the field has a Close button of its own.
+    let close = send.reform(|msg| {
+        if field::is_transcript_switched_on() { ToolAction::Open(Tool::Commands).into() } else { msg }
+    });
     html! {
         <div class="tool-head">
             <select ref={node} aria-label={phrase!("tool.all").text()} {onchange}>{ for Tool::ALL.map(option) }</select>
             if let Some(label) = other_picture { { button("link-button swap", label.text(), Action::Ring(RingAction::SwapPicture), send) } }
-            { icon_button("btn plain", icons::close(), phrase!("tool.close").text(), Action::Tool(ToolAction::Close), send) }
+            { icon_button("btn plain", icons::close(), phrase!("tool.close").text(), Action::Tool(ToolAction::Close), &close) }
         </div>
     }
 }

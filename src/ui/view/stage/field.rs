@@ -161,6 +161,12 @@ fn transcript_switch(is_open: bool, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// Returns whether the [`transcript_switch`] is visible and on. Only the stylesheet knows which windows show it.
+pub(crate) fn is_transcript_switched_on() -> bool {
+    let switch = document().query_selector(".earlier[aria-expanded=true]").ok().flatten();
+    switch.is_some_and(|switch| switch.client_width() > 0)
+}
+
 #[derive(Properties)]
 struct Props {
     console: Rc<ConsoleState>,
