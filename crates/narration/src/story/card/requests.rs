@@ -4,7 +4,6 @@ use super::{Card, Line, Situation};
 use crate::facts::{self, Effect, Reply, Trace, WriteState, is_old_leader, running_server};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
-use crate::raft::rules::Rule;
 use crate::sim::client::Call;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
@@ -193,9 +192,7 @@ fn describe_other_side(now: &Situation, write: &Trace) -> Option<(Phrase, Phrase
 }
 
 fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
-    let skips_check =
-        call.read_mode == Reads::Index && facts::is_rule_off(now.cluster, Rule::ReadConfirmsLeadership);
-    let mode = (call.operation.how == ReadMode::AsSet && !skips_check).then_some(call.read_mode);
+    let mode = (call.operation.how == ReadMode::AsSet).then_some(call.read_mode);
     let takes_entry = facts::advances_log_time(now.cluster, call);
     let (title, text) = match mode {
         _ if takes_entry => (phrase!("card.read.log"), phrase!("card.read.time.text")),

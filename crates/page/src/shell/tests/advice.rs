@@ -283,7 +283,6 @@ fn the_menu_of_a_link_explains_the_vote_that_was_refused_on_it() {
 fn a_read_is_explained_by_the_path_that_it_takes() {
     for (lines, text) in [
         ("GET x", "card.read.text"),
-        ("break read-confirms-leadership; GET x", "card.read.other.text"),
         ("TTL x", "card.read.time.text"),
         ("TTL x; run 100ms", "card.read.time.text"),
         ("TTL x @S2 local", "card.read.other.text"),
@@ -298,8 +297,13 @@ fn a_read_is_explained_by_the_path_that_it_takes() {
 fn a_leader_that_needs_no_majority_gets_the_write_and_is_not_called_stuck() {
     let mut model = after(5, "break majority-commits; partition S1 S2 | S3 S4 S5");
     let cluster = &model.run().timeline.frame().cluster;
-    let explanation =
-        crate::why::why(cluster, &[], crate::why::Subject::Role(ServerId(1))).unwrap().explanation;
+    let explanation = crate::why::why(
+        cluster,
+        model.run().timeline.player().events(),
+        crate::why::Subject::Role(ServerId(1)),
+    )
+    .unwrap()
+    .explanation;
     assert!(explanation.unwrap().consequence.starts_with("With a rule off, S1 confirms writes"));
     super::stage::enter(&mut model, "SET x 1");
     assert_eq!(newest_answer(&model).server, Some(ServerId(1)));
@@ -307,8 +311,8 @@ fn a_leader_that_needs_no_majority_gets_the_write_and_is_not_called_stuck() {
 
 #[test]
 fn a_saved_write_that_another_leader_has_overwritten_is_called_lost() {
-    let split = "break majority-commits; partition S1 S2 | S3 S4 S5; run 1s; SET y 1; run 200ms";
-    let model = after(5, &format!("{split}; c7: SET x 1 @S1; run 300ms; heal; run 1s"));
+    let mut model = after(5, "break majority-commits; partition S1 S2 | S3 S4 S5; timeout S3; run 200ms");
+    super::terminal::enter_all(&mut model, &["SET x 1 @S1", "run 300ms", "heal", "run 1s"]);
     let items = &model.run().commands.transcript().items;
     let answer = items.iter().filter_map(|it| it.answer()).find(|it| it.command.contains("SET x 1"));
     assert_eq!(answer.unwrap().result, "Saved, and then lost.");

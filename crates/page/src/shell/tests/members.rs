@@ -104,7 +104,7 @@ fn a_leader_with_half_of_the_voters_can_change_them() {
 fn a_change_without_a_majority_is_sent_or_refused_at_once() {
     let model = after(5, "kill S3 S4 S5; run 200ms; remove S2");
     assert_eq!(statements(&model).last().unwrap(), "remove S2");
-    assert_eq!(replies(&model)[0], "remove S2 → Waits: this needs a majority too.");
+    assert_eq!(replies(&model)[0], "remove S2 → Waits: this needs a majority too. [Start S3]");
     for lines in ["kill S1 S2 S3; remove S2", "add S6; remove S2; kill S1 S3 S4"] {
         let model = after(5, lines);
         assert!(model.run().commands.queue().is_empty(), "{lines}");
