@@ -59,7 +59,8 @@ pub(super) fn removed(now: &Situation, id: ServerId) -> Card {
                 if standing == Standing::Member
                     || !matches!(request.state, ChangeState::Preparing | ChangeState::Saving) =>
             {
-                let text = if request.obstacle.is_some() { phrase!("card.stays.text") } else { text };
+                let lacks_voters = request.obstacle.or(ChangeObstacle::of(now.cluster, request)).is_some();
+                let text = if lacks_voters { phrase!("card.stays.text") } else { text };
                 card_with_outcome(phrase!("card.stays", s = id), text, now, request)
             }
             Some(_) | None => {
