@@ -324,3 +324,13 @@ fn a_clock_that_stops_at_zero_says_so() {
     assert_eq!(detail("-60s"), "But a clock can't go below zero, so it is only 2 s behind.");
     assert_eq!(detail("-1s"), "");
 }
+
+#[test]
+fn a_restart_is_spelled_out_only_where_a_crash_is_allowed() {
+    let challenge = lesson::open(Link::challenge("keep-the-leader"));
+    for (mut model, is_offered) in [(after(3, "run 10ms"), true), (challenge, false)] {
+        super::stage::enter(&mut model, "restart S2");
+        let offer = model.run().commands.mistake().and_then(|mistake| mistake.offer.as_deref());
+        assert_eq!(offer == Some("kill S2; start S2"), is_offered, "{offer:?}");
+    }
+}
