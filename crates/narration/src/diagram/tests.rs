@@ -360,6 +360,18 @@ fn a_still_picture_leaves_out_the_label_of_an_event_before_its_edge() {
 }
 
 #[test]
+fn the_line_of_the_saved_entries_passes_behind_a_role() {
+    let (figure, paint) = (lay_out(ELECTED), svg::Paint::print());
+    let cluster = crate::story::tests::cluster("set timers=off fsync=0ms\ntimeout S1\nsettle");
+    let holdings = svg::Holdings { figure: &figure, cluster: &cluster, paint: &paint };
+    let (drawn, _) = holdings.draw_logs(svg::LogRoom { left: 0, width: 300 });
+    let (before, after) = drawn.split_once(">leader").unwrap();
+    let background = before.lines().nth_back(1).unwrap();
+    assert!(background.ends_with(r##"height="14" fill="#ffffff"/>"##), "{background}");
+    assert!(before.contains("<line") && !after.contains("<line"), "{drawn}");
+}
+
+#[test]
 fn data_that_has_no_room_is_left_out() {
     let (figure, paint) = (lay_out(ELECTED), svg::Paint::print());
     let cluster = crate::story::tests::cluster(

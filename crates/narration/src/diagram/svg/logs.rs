@@ -1,7 +1,7 @@
 //! Draws each server's log and data at the end of its row.
 
 use super::data_column::{DataColumn, differs, fit_key, fit_value, list_keys};
-use super::shapes::{Paint, rounded, text};
+use super::shapes::{Paint, rect, rounded, text};
 use super::{EntryBox, Ruler, frame_row};
 use crate::diagram::figure::{Area, Figure};
 use crate::diagram::labels::{FONT, shorten, small_width_of, width_of};
@@ -139,7 +139,10 @@ impl Holdings<'_> {
             );
             if has_roles {
                 let words = describe_role(log, room.width);
-                drawn += &text(room.left, y - height / 2 - 4, &words, paint.grey, SMALL);
+                let baseline = y - height / 2 - 4;
+                // The line of the saved entries passes behind the words.
+                drawn += &rect(room.left, baseline - 11, small_width_of(&words), 14, paint.surface);
+                drawn += &text(room.left, baseline, &words, paint.grey, SMALL);
                 x = x.max(room.left + width_of(&words) * i32::from(!table.columns.is_empty()));
             }
         }
