@@ -8,9 +8,10 @@ pub(crate) fn text_width(text: &str, font: f64) -> f64 {
 }
 
 /// Breaks a text into two lines whose widths are as equal as possible. A text without a space, a Chinese colon or a
-/// Chinese comma stays one line.
+/// Chinese comma stays one line. A unit of time stays with its number.
 pub(crate) fn break_in_two(text: &str) -> Vec<&str> {
     let breaks = text.match_indices([' ', '：', '，']).map(|(at, mark)| text.split_at(at + mark.len()));
+    let breaks = breaks.filter(|(_, second)| !matches!(second.split(' ').next(), Some("s" | "ms" | "µs")));
     let longer =
         |(first, second): &(&str, &str)| text_width(first, 10.0).max(text_width(second, 10.0)) as u32;
     let best = breaks.map(|(first, second)| (first.trim_end(), second)).min_by_key(longer);
@@ -40,6 +41,7 @@ mod tests {
     fn a_text_breaks_near_its_middle() {
         assert_eq!(break_in_two("no to S2: already voted"), ["no to S2:", "already voted"]);
         assert_eq!(break_in_two("拒绝：日志太短"), ["拒绝：", "日志太短"]);
+        assert_eq!(break_in_two("clock 60 s ahead"), ["clock 60 s", "ahead"]);
         assert_eq!(break_in_two("crashed"), ["crashed"]);
     }
 }

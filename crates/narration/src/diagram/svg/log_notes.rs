@@ -113,7 +113,7 @@ impl Ruler<'_> {
         Block { left: common_end, lines }
     }
 
-    /// Gives each piece lines of its own, in a width in pixels. A text breaks at its colon if that is enough.
+    /// Gives each piece lines of its own, in a width in pixels.
     fn stack<'a>(&self, pieces: Vec<Piece<'a>>, width: i32) -> Vec<Vec<Piece<'a>>> {
         let fits = |text: &str| self.measure(text) <= width;
         let mut lines = Vec::new();
@@ -122,11 +122,7 @@ impl Ruler<'_> {
                 lines.push(vec![piece]);
                 continue;
             };
-            let mut texts = wrap(text, &fits);
-            let clauses = Vec::from_iter(text.split_inclusive([':', '：']).map(|it| it.trim().to_owned()));
-            if clauses.len() <= texts.len() && clauses.iter().all(|clause| fits(clause)) {
-                texts = clauses;
-            }
+            let mut texts = wrap_clauses(text, &fits);
             // A word that is cut in two can't be read, so the piece stays whole, and too wide.
             if text.is_ascii() && !text.split(' ').all(fits) {
                 texts = vec![text.clone()];
@@ -212,6 +208,25 @@ impl Ruler<'_> {
     }
 }
 
+/// Breaks a text that doesn't fit into lines. What follows a colon begins a line, so that a count isn't read as a part of
+/// the value before it. A colon within a key, as in `cart:7`, doesn't count.
+fn wrap_clauses(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    if fits(text) {
+        return vec![text.into()];
+    }
+    let mut lines = Vec::new();
+    let mut start = 0;
+    for (at, colon) in text.match_indices([':', '：']) {
+        let end = at + colon.len();
+        if colon == "：" || text[end..].starts_with(' ') {
+            lines.extend(wrap(text[start..end].trim(), fits));
+            start = end;
+        }
+    }
+    lines.extend(wrap(text[start..].trim(), fits));
+    lines
+}
+
 fn list_pieces<'a>(note: &'a Note, words: Option<&String>, has_names: bool) -> Vec<Piece<'a>> {
     let mut pieces = Vec::new();
     for client in &note.clients {
@@ -259,4 +274,18 @@ fn wrap_in_counts(note: &Note, mut marks: String) -> String {
         );
     }
     marks
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_count_begins_a_line_and_a_key_stays_whole() {
+        let within = |text, room| wrap_clauses(text, &|line| line.chars().count() <= room);
+        assert_eq!(within("k1 = 13: 1 receipt, needs 3", 11), ["k1 = 13:", "1 receipt,", "needs 3"]);
+        assert_eq!(within("cart:7 = stale: 1 ack", 16), ["cart:7 = stale:", "1 ack"]);
+        assert_eq!(within("x = 1：多数已有", 8), ["x = 1：", "多数已有"]);
+        assert_eq!(within("x = 1: 1 ack", 12), ["x = 1: 1 ack"]);
+    }
 }
