@@ -100,7 +100,7 @@ pub(crate) fn card(mark: &ClientMark, name: &str, rect: Rect, scale: Scale, clas
         let (x, y) = (width / 2.0 - font * CARD_PADDING, height / 2.0 + font * 0.33);
         html! {
             <text x={px(x)} y={px(y)} font-size={px(card_font(font))} text-anchor="middle">
-                <tspan class="id">{ title }</tspan><tspan class="word">{ " " }{ &mark.told }</tspan>
+                <tspan class="id">{ title }</tspan><tspan class="word">{ choose_separator(&mark.wants) }{ &mark.told }</tspan>
             </text>
         }
     } else if rect.holds(measure_card(&title, &mark.told, font)) {
@@ -116,9 +116,16 @@ pub(crate) fn card(mark: &ClientMark, name: &str, rect: Rect, scale: Scale, clas
     }
 }
 
-/// Returns the size of a card that has a title and a text in one line.
-pub(crate) fn measure_line(title: &str, told: &str, font: f64) -> Size {
-    let width = text_width(&format!("{title} {told}"), card_font(font)) + CARD_PADDING * font;
+/// Returns what is between a card's title and its text, if both are in one line. After a command, that is an arrow,
+/// because the answer would otherwise look like one more argument.
+fn choose_separator(command: &str) -> &'static str {
+    if command.is_empty() { " " } else { " → " }
+}
+
+/// Returns the size of a card that has a name, a command and a text in one line.
+pub(crate) fn measure_line(name: &str, command: &str, told: &str, font: f64) -> Size {
+    let line = format!("{name}{command}{}{told}", choose_separator(command));
+    let width = text_width(&line, card_font(font)) + CARD_PADDING * font;
     Size { width, height: ONE_LINE_HEIGHT * font }
 }
 
@@ -231,6 +238,11 @@ pub(crate) fn fit_words(text: &str, room: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_arrow_separates_a_command_from_its_answer() {
+        assert_eq!(["INCR visits", ""].map(choose_separator), [" → ", " "]);
+    }
 
     #[test]
     fn narrow_labels_keep_the_first_clause() {

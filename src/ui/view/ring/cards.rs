@@ -57,7 +57,7 @@ impl CardText {
         let usual = card_size(scale);
         let mut versions = Vec::new();
         for told in [&self.told].into_iter().chain(&self.brief) {
-            let needed = measure_line(&format!("{}{}", self.name, self.wants), told, scale.font);
+            let needed = measure_line(&self.name, &self.wants, told, scale.font);
             if needed.width <= MAX_LINE_WIDTH * scale.font {
                 let size = Size { width: needed.width.max(usual.width), ..needed };
                 versions.push((CardText { told: told.clone(), ..self.clone() }, size));
