@@ -153,6 +153,8 @@ const MIN_ROOMY_HEIGHT: f64 = 200.0;
 pub(crate) const MIN_LAPTOP_WIDTH: f64 = 500.0;
 /// The radius of the timer ring, relative to the disc's.
 pub const TIMER_RADIUS: f64 = 1.2;
+/// A text that is this many pixels nearer to its own disc than to any other is read as belonging to that disc.
+const CLEAR_GAP_DIFFERENCE: f64 = 16.0;
 /// The minimum size of a touch target.
 pub const MIN_TOUCH_SIZE: f64 = 44.0;
 /// The minimum box width for labels beside the discs, in em.
@@ -316,6 +318,16 @@ impl Plan {
         }
     }
 
+    /// Returns the gap between a box and the nearest of the discs at `owners`, and the gap to the nearest other disc.
+    fn measure_gaps(&self, rect: Rect, owners: &[Point]) -> Gaps {
+        let mut gaps = Gaps { own: f64::INFINITY, other: f64::INFINITY };
+        for ServerPosition { at, .. } in self.servers.values() {
+            let gap = if owners.contains(at) { &mut gaps.own } else { &mut gaps.other };
+            *gap = gap.min(rect.nearest(*at).distance(*at) - self.scale.radius);
+        }
+        gaps
+    }
+
     /// Returns the position of a server or client.
     pub fn at(&self, party: Party) -> Option<Point> {
         match party {
@@ -369,6 +381,25 @@ fn client_position(size: Size, scale: Scale, worded: bool, number: usize) -> Poi
     let words = if worded && !scale.beside && !below { 4.0 } else { words };
     let y = words + TAG_SIZE.height * k * 0.5 + row * down;
     Point { x: if right { size.width - x } else { x }, y: if below { size.height - y } else { y } }
+}
+
+/// How far a text is from the nearest disc that it is about, and from the nearest other disc, in pixels.
+struct Gaps {
+    own: f64,
+    other: f64,
+}
+
+impl Gaps {
+    /// Returns by how many pixels the other disc is less than twice as far away as the text's own; zero if it isn't.
+    fn measure_ambiguity(&self) -> f64 {
+        (2.0 * self.own - self.other).max(0.0)
+    }
+
+    /// Returns whether the text is clearly nearer to its own disc. Servers' labels and the verdicts of a split must be,
+    /// because a text that is only a little nearer seems to be between the two discs.
+    fn is_clear(&self) -> bool {
+        self.measure_ambiguity() == 0.0 || self.other >= self.own + CLEAR_GAP_DIFFERENCE
+    }
 }
 
 impl Size {

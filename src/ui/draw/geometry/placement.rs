@@ -211,10 +211,10 @@ impl Obstacles<'_> {
         let font = self.layout.plan.scale.font;
         let distances: &[f64] = match licence {
             Licence::Stray => &[-6.0, font, 2.0 * font, 4.0 * font],
+            // Between close discs, a label belongs to its own only if it nearly touches that disc.
+            _ if version + 1 == request.sizes.len() => &[0.0, -4.0],
             // A count would rather be a little further from its disc than lose its words.
-            Licence::Nothing if request.need == Need::Always && version + 1 < request.sizes.len() => {
-                &[0.0, font]
-            }
+            Licence::Nothing if request.need == Need::Always => &[0.0, font],
             Licence::Nothing | Licence::CoverLinks => &[0.0],
         };
         let home = self.home(position, size).filter(|_| request.is_at_home);
@@ -275,14 +275,13 @@ impl Obstacles<'_> {
     }
 
     /// Returns whether `rect` overlaps no disc, no wall of a partition and none of `boxes`, and clearly belongs to the
-    /// disc at `owner`: no wall is between the two, and no other disc is nearer, unless `licence` is `Stray`.
+    /// disc at `owner`: no wall is between the two, and all other discs are clearly further away, unless `licence` is `Stray`.
     fn is_clear(&self, rect: Rect, owner: Point, licence: Licence) -> bool {
         let Layout { plan, walls, .. } = self.layout;
-        let distance = |disc: Point| rect.nearest(disc).distance(disc);
         let edge = plan.scale.radius * TIMER_RADIUS + 1.0;
-        let nearest = if licence == Licence::Stray { edge } else { distance(owner).max(edge) };
         rect.size.width <= plan.size.width
-            && plan.servers.values().all(|place| distance(place.at) >= nearest)
+            && plan.servers.values().all(|place| rect.circle_overlap(place.at, edge) == 0.0)
+            && (licence == Licence::Stray || plan.measure_gaps(rect, &[owner]).is_clear())
             && self.boxes.iter().all(|other| rect.overlap(*other) == 0.0)
             && walls.iter().all(|wall| {
                 rect.line_overlap(wall.from, wall.to, THICKNESS * plan.scale.k * 0.6) == 0.0

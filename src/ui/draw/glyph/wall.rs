@@ -25,7 +25,7 @@ pub fn wall(wall: Wall, k: f64) -> Html {
 pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &str, reason: &str) -> Html {
     let size_for = |words: &str| (1.1 * rect.size.width / text_width(words, 1.0)).min(0.9 * scale.font);
     let numbers = reason.rfind(|it: char| it.is_ascii_digit()).map_or(reason, |last| &reason[..=last]);
-    let reason = if size_for(reason) < 0.85 * scale.min_font() { numbers } else { reason };
+    let reason = if size_for(reason) < 0.95 * scale.min_font() { numbers } else { reason };
     let has_reason = rect.size.height > 1.5 * scale.font;
     let font =
         size_for(verdict).min(size_for(if has_reason { reason } else { verdict })).max(scale.min_font());

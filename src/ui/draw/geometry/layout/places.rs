@@ -186,7 +186,8 @@ impl Layout {
             .unwrap_or_default()
     }
 
-    /// Returns a free box beside a wall, on a group's side, of the first size for which there is one.
+    /// Returns a free box that is clearly nearer to a group's servers than to the others, of the first size for which
+    /// there is one. A box beside a wall is preferred.
     fn place_beside(&self, floor: &[Point], sizes: &mut dyn Iterator<Item = Size>) -> Option<Rect> {
         let scale = self.plan.scale;
         let centre = wall::centre(floor);
@@ -198,11 +199,19 @@ impl Layout {
         // Between three or more walls, a verdict that is far from its servers would seem to be another group's.
         let pull = if self.walls.len() == 1 { 0.1 } else { 3.0 };
         let cost = |rect: Rect| {
-            let is_bad = self.is_behind_wall(rect, centre) || self.is_taken(rect) || crosses(rect, &links);
+            let gaps = self.plan.measure_gaps(rect, floor);
+            // A verdict is wide, so it could touch its own side with a corner and yet be right above another server.
+            let middle = Rect { size: Size::default(), ..rect };
+            let is_bad = !gaps.is_clear()
+                || !self.plan.measure_gaps(middle, floor).is_clear()
+                || self.is_behind_wall(rect, centre)
+                || self.is_taken(rect)
+                || crosses(rect, &links);
             f64::from(u8::from(is_bad)) * COLLISION_COST
                 + 30.0 * self.overlap_depth(rect)
                 + 15.0 * floor_overlap(rect, floor, scale)
                 + measure_crowding(rect, &counts)
+                + 6.0 * gaps.measure_ambiguity()
                 + 4.0 * distance_to_nearest(rect, &on_walls)
                 + 0.5 * distance_to_nearest(rect, &ends)
                 + pull * rect.center.distance(centre)

@@ -120,6 +120,33 @@ fn in_every_split_verdicts_and_clients_are_on_their_side_and_touch_nothing() {
 }
 
 #[test]
+fn a_verdict_is_clearly_nearer_to_its_own_side_than_to_any_other() {
+    let sizes =
+        [(390.0, 228.0), (506.0, 480.0), (390.0, 152.0), (587.0, 380.0), (851.0, 385.0), (1170.0, 370.0)];
+    let splits =
+        ["aabbb", "abaaa", "aabbbb", "abb", "abbbb", "abbaa", "ababa", "abccc", "aaabbbb", "aaaabbbbb"];
+    for size in sizes.into_iter().take(sized(3, usize::MAX)) {
+        for letters in splits.into_iter().take(sized(4, usize::MAX)) {
+            let Layout { plan, floors, verdict_boxes, .. } = split_layout(size, letters);
+            for (sign, own) in verdict_boxes.iter().zip(&floors).filter(|(sign, _)| sign.size.width > 0.0) {
+                for part in [*sign, Rect { size: Size::default(), ..*sign }] {
+                    let gap = |floor: &[Point]| {
+                        let distances = floor.iter().map(|at| part.nearest(*at).distance(*at));
+                        distances.fold(f64::MAX, f64::min) - plan.scale.radius
+                    };
+                    for other in floors.iter().filter(|floor| *floor != own) {
+                        assert!(
+                            gap(other) >= gap(own) + gap(own).min(15.0),
+                            "{letters} in {size:?}: {part:?}"
+                        );
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
 fn the_line_of_a_client_has_a_gap_where_it_would_cross_a_verdict() {
     let layout = split_layout((851.0, 385.0), "aabbb");
     let pieces = |y: f64| {

@@ -172,6 +172,38 @@ fn play(servers: u16, lines: &str) -> Player {
 }
 
 #[test]
+fn a_label_is_clearly_nearer_to_its_own_server_than_to_any_other() {
+    let runs = [
+        (5, "timeout S1; timeout S5; run 15ms"),
+        (5, "timeout S3; settle; kill S1; kill S2; SET x 2 @S3; run 5ms"),
+        (5, "timeout S1; settle; partition S1 S2 | S3 S4 S5; SET x 1 @S1; timeout S4; settle"),
+        (5, "timeout S1; settle; partition S2 | S1 S3 S4 S5; timeout S2"),
+        (3, "timeout S1; settle; partition S1 | S2 S3; timeout S2; run 15ms"),
+        (6, "kill S1; partition S1 S2 | S3 S4 S5 S6; timeout S2; timeout S3; settle"),
+        (7, "timeout S2; timeout S6; run 15ms"),
+        (9, "kill S4; timeout S5; run 15ms"),
+    ];
+    let mut faults = Vec::new();
+    for (servers, lines) in runs {
+        let player = play(servers, &format!("set timers=off fsync=0ms; {lines}"));
+        // In the ring of a lesson on a phone, nine servers leave a count no such place, and it is drawn anyway.
+        let lowest = (servers < 9).then_some((390.0, 152.0, false));
+        for stage in STAGES.into_iter().chain([(506.0, 480.0, false)]).chain(lowest) {
+            let (Layout { plan, .. }, labels) = lay_out(&player, stage, true);
+            assert!(!labels.is_empty(), "{lines} in {stage:?}");
+            for PlacedLabel { server, place, disc, .. } in labels {
+                let gap = |at: Point| place.rect.nearest(at).distance(at) - plan.scale.radius;
+                let min_gap = gap(disc) + gap(disc).min(15.0);
+                if plan.servers.values().any(|other| other.at != disc && gap(other.at) < min_gap) {
+                    faults.push(format!("{server} after {lines} in {stage:?}"));
+                }
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
 fn a_crashed_server_says_that_its_messages_are_still_flying() {
     let is_said = |lines: &str| {
         let (_, labels) = lay_out(&play(5, lines), STAGES[0], true);
