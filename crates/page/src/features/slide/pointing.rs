@@ -1,5 +1,6 @@
 //! Finds the caption of the current stop, and what it points at.
 
+use crate::facts;
 use crate::features::lessons::state::LessonState;
 use crate::features::lessons::{show, slide};
 use crate::features::slide::{has_harm, is_open as is_slide};
@@ -22,7 +23,7 @@ pub fn of(page: &RunPage) -> Pointing {
         None => Pointing::default(),
     };
     // Without this rule, a server acknowledges entries that aren't on its disk, so its log alone would mislead.
-    if !page.run.timeline.frame().cluster.rules.keep(Rule::PersistEntries) {
+    if facts::is_rule_off(&page.run.timeline.frame().cluster, Rule::PersistEntries) {
         pointing.add_details([Detail::Disks]);
     }
     if let Some(place) = find_harm(page).and_then(|harm| harm.place) {
