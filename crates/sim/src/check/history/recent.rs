@@ -8,8 +8,9 @@ use std::sync::Arc;
 use crate::check::linearize::Line;
 use crate::check::model::StoreModel;
 
-/// The minimum number of steps between two marks. A call usually has two.
-const MIN_MARK_INTERVAL: u32 = 48;
+/// The minimum number of steps between two marks. A call usually has two, so 12 to 24 calls are recent. The search for the
+/// calls to blame grows exponentially with that number, and with more calls it would end before it has found the fewest.
+const MIN_MARK_INTERVAL: u32 = 24;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct RecentSteps {
