@@ -6,7 +6,7 @@
 use super::{Subject, clients, elections, find, majority, stalls, violation};
 use crate::check::Violation;
 use crate::facts::prospects::{self, Doubt};
-use crate::facts::{Reply, has_sure_winner};
+use crate::facts::{Reply, has_sure_winner, recent_changes};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
@@ -131,13 +131,14 @@ pub(crate) fn explain_outage(cluster: &Cluster, events: &[Event]) -> Option<Expl
 pub fn other_remedy(cluster: &Cluster, remedy: &[Statement]) -> Option<Statement> {
     let options = &cluster.settings.server;
     let joins_servers = |ends: Ends| matches!((ends.from, ends.to), (Party::Server(_), Party::Server(_)));
-    let would_help =
-        remedy.iter().any(|it| matches!(it, Statement::Heal(link) if link.is_none_or(joins_servers)))
+    let would_help = remedy.iter().any(|it| matches!(it, Statement::Heal(link) if link.is_none_or(joins_servers)))
             && !(options.prevote && options.stickiness && options.checkquorum)
             && !cluster.rules.are_modified()
             && Doubt::of(cluster).is_none()
             && !prospects::are_cuts_clean(cluster)
             && !prospects::has_open_change(cluster)
+            // The settings keep a leader in office. They don't help a change that waits for a server.
+            && !recent_changes(cluster).any(|change| change.state.is_open())
             && has_sure_winner(cluster);
     would_help.then(|| {
         Statement::Set(vec![Setting::Prevote(true), Setting::Stickiness(true), Setting::Checkquorum(true)])
