@@ -192,10 +192,14 @@ RunClaim::Closed { client: id, asked: server, outcome: claimed, .. } => details.
         match claim {
             AsksForVotes { is_pre: false } => has_new_term && after.voted_for == Some(id),
             AsksForVotes { is_pre: true } => matches!(after.role, Role::PreCandidate { .. }) || has_new_term,
-            // The voter may have reached a later term while its vote waited for the disk.
+            // While the vote waited for the disk, the voter may have reached a later term, or with a rule off have voted again.
             GrantsVote { candidate, is_pre: false } => self.event.sent().any(|packet| {
-                matches!(packet.message(), Some(Message::RequestVoteReply(reply))
-                    if reply.vote_granted && (after.voted_for == Some(candidate) || after.current_term > reply.term))
+                let Some(Message::RequestVoteReply(reply)) = packet.message() else { return false };
+                let may_have_changed =
+                    after.current_term > reply.term || self.checked.cluster.rules.are_modified();
+                (packet.from, packet.to) == (id.into(), candidate.into())
+                    && reply.vote_granted
+                    && (after.voted_for == Some(candidate) || may_have_changed)
             }),
             GrantsVote { candidate, is_pre: true } => {
                 let own_end = (after.log.last_term(), after.log.last_index());
