@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::start;
 use crate::check::{Invariant, Violation};
-use crate::facts::find_handled_message;
+use crate::facts::{find_handled_message, is_rule_off};
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
@@ -132,7 +132,7 @@ fn still_leads(before: &[Event], server: ServerId) -> bool {
 fn explain_repetition(cluster: &Cluster, before: &[Event]) -> Option<Explanation> {
     let (first, second, command) = find_request_applied_twice(before)?;
     let mut statements = before.iter().filter_map(statement_of);
-    let rule = cluster.rules.broken().any(|rule| rule == Rule::SessionOnce)
+    let rule = is_rule_off(cluster, Rule::SessionOnce)
         || statements.any(|it| matches!(it, Statement::Break(rules) if rules.contains(&Rule::SessionOnce)));
     let (cause, root, remedy) = match rule {
         true => (

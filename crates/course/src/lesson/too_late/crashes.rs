@@ -1,5 +1,6 @@
 //! Recognises a goal that needs a running server, although that server has crashed and can't be started again.
 
+use crate::facts::is_rule_off;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::challenge::starts_with_words;
 use crate::raft::ServerId;
@@ -12,7 +13,7 @@ use crate::words::language::phrase;
 
 /// Returns why the crashes so far put the goals out of reach; `None` if that isn't certain.
 pub(super) fn why_too_late(assignment: &Assignment, cluster: &Cluster) -> Option<String> {
-    let may_start_wiped = cluster.rules.broken().any(|rule| rule == Rule::NewDiskNewServer);
+    let may_start_wiped = is_rule_off(cluster, Rule::NewDiskNewServer);
     let is_wiped = |id: ServerId| cluster.machines[&id].disk.wiped && !may_start_wiped;
     let is_down_for_good = |id: ServerId| {
         cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none())

@@ -3,7 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{Majority, Turnout, counts_receipts_for, is_in_vain, is_overruled, list_receipts, rival};
+use crate::facts::{
+    Majority, Turnout, counts_receipts_for, is_in_vain, is_overruled, is_rule_off, list_receipts, rival,
+};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::quorum::majority;
@@ -198,11 +200,10 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
         let mut counted = count.rows.iter().flat_map(|row| &row.got);
         count.is_reached && counted.any(|id| cluster.machines.get(id).is_some_and(|it| it.disk.wiped))
     };
-    let is_off = |rule| cluster.rules.broken().any(|broken| broken == rule);
     // With the rule off, "needs 2" would be false.
     let needs_no_majority = |count: &Count| match count.subject {
-        Subject::Votes | Subject::PreVotes => is_off(Rule::MajorityElects),
-        Subject::Receipts { .. } => is_off(Rule::MajorityCommits),
+        Subject::Votes | Subject::PreVotes => is_rule_off(cluster, Rule::MajorityElects),
+        Subject::Receipts { .. } => is_rule_off(cluster, Rule::MajorityCommits),
         Subject::Confirmations | Subject::OlderEntries => false,
     };
     let is_true = |count: &Count| !is_outdated(count) && (count.is_reached || !needs_no_majority(count));
