@@ -19,7 +19,7 @@ use crate::words::{self, Sentence, join_sentences};
 
 /// The longest list of settings that fits into a sentence on the card.
 const MAX_SETTINGS_CHARS: usize = 100;
-/// The length to which a request is cut in the sentence about its answer.
+/// The length to which a request is cut in the sentence about its end.
 const MAX_REQUEST_CHARS: usize = 32;
 
 /// Describes an event. `before` are the events before it, and `is_latest` says whether `cluster` is the state right
@@ -88,21 +88,30 @@ fn describe_split(cluster: &Cluster, event: &Event) -> Option<Phrase> {
         .then(|| phrase!("act.split", how = words::act(&Statement::Partition(groups)).text))
 }
 
-/// Describes a client that gets its answer or stops waiting. An answer names its request, because the picture may already
-/// show the client's next one.
+/// Describes how a client's request ends. The sentence names the request, because the picture may already show the
+/// client's next one.
 fn describe_ended_call(cluster: &Cluster, event: &Event) -> Option<Phrase> {
     let EventDetail::Closed { client, sequence, .. } = words::main_news(event)? else { return None };
     let call = cluster.clients.get(client)?.call(*sequence)?;
     let command = &call.operation.command;
-    match Reply::of(call) {
+    let c = *client;
+    let request = cut_to(&shown::command(command), MAX_REQUEST_CHARS);
+    Some(match Reply::of(call) {
+        Reply::Awaited => return None,
         Reply::Answered(response, _) => {
-            let request = cut_to(&shown::command(command), MAX_REQUEST_CHARS);
-            Some(phrase!("closed.answered.request", c = *client, request = request, response = response))
+            phrase!("closed.answered.request", c = c, request = request, response = response)
         }
-        Reply::TimedOut(_) if command.reads_only() => Some(phrase!("closed.timed_out.read", c = *client)),
-        Reply::TimedOut(_) => Some(phrase!("closed.timed_out", c = *client)),
-        Reply::Awaited | Reply::NotLeader | Reply::Busy | Reply::ServerUnsure => None,
-    }
+        Reply::NotLeader => phrase!("closed.not_leader.request", c = c, request = request),
+        Reply::Busy => phrase!("closed.busy.request", c = c, request = request),
+        Reply::TimedOut(_) if command.reads_only() => {
+            phrase!("closed.timed_out.read", c = c, request = request)
+        }
+        Reply::TimedOut(_) => phrase!("closed.timed_out", c = c, request = request),
+        Reply::ServerUnsure if command.reads_only() => {
+            phrase!("closed.unknown.read", c = c, request = request)
+        }
+        Reply::ServerUnsure => phrase!("closed.unknown.write", c = c, request = request),
+    })
 }
 
 /// Describes an acknowledgement that counts for a waiting read, but doesn't complete its majority.
@@ -120,4 +129,33 @@ fn describe_confirmation(cluster: &Cluster, event: &Event) -> Option<Phrase> {
         && leader.has_confirmed_read(from)?;
     let missing = Majority::of_read(leader)?.missing();
     (counts && missing > 0).then(|| phrase!("read.counted", s = s, from = from, n = missing))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fixture::play_lines;
+
+    #[test]
+    fn a_request_that_ends_without_an_answer_is_named() {
+        let describe_end = |script: &str| {
+            let player = play_lines(3, format!("timeout S1; settle; {script}").split("; "));
+            let is_end =
+                |event: &&Event| event.news.iter().any(|it| matches!(it, EventDetail::Closed { .. }));
+            let event = player.events().iter().find(is_end).unwrap();
+            describe_event(&player.checked().cluster, &[], event, false).text
+        };
+        assert_eq!(
+            describe_end("SET x 1 @S2; settle"),
+            "c1's SET x 1 was not carried out: the server it asked is not the leader."
+        );
+        assert_eq!(
+            describe_end("kill S1; SET x 1 @S1; run 2s"),
+            "c1 stops waiting, and doesn't know whether SET x 1 takes effect."
+        );
+        assert_eq!(
+            describe_end("kill S1; GET x @S1; run 2s"),
+            "c1 has stopped waiting for the answer to GET x."
+        );
+    }
 }

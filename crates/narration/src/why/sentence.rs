@@ -158,7 +158,9 @@ fn describe_client(cluster: &Cluster, client: &Client) -> Phrase {
         Reply::Answered(response, _) => {
             phrase!("is.client.answered", c = c, command = command, response = response)
         }
-        Reply::TimedOut(_) if command.reads_only() => phrase!("closed.timed_out.read", c = c),
+        Reply::TimedOut(_) if command.reads_only() => {
+            phrase!("closed.timed_out.read", c = c, request = command)
+        }
         Reply::TimedOut(_) | Reply::ServerUnsure if !command.reads_only() => {
             let write = Trace::of(cluster, c, call);
             match write.state {

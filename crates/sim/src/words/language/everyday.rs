@@ -13,6 +13,7 @@ pub(super) const VERSIONS: &[&str] = &[
     "plain.answer.ignored",
     "plain.between",
     "plain.closed.busy",
+    "plain.closed.busy.request",
     "plain.commit.capped",
     "plain.commit.held_back",
     "plain.commit.held_back.term",
