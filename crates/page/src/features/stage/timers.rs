@@ -20,12 +20,16 @@ const MAX_FORESEEN_EVENTS: usize = 5_000;
 /// Starts the timers if the open "what if" needs them, says so, and waits for the next press. Returns whether it did.
 pub(crate) fn start_if_needed(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
     let start = Statement::Set(vec![Setting::Timers(true)]);
+    let policy = cx.page(run, role).policy();
+    // Nobody has asked for the timers, so a refusal would only confuse.
+    if policy.check_statement_locks(&start).is_err() {
+        return false;
+    }
     if let Some(both) = cx.page(run, role).comparison_shown() {
         if both.what_if.is_none() || !both.players.iter().any(is_stuck) {
             return false;
         }
         // The line about the "what if" names this statement.
-        let policy = cx.page(run, role).policy();
         presses::update(&mut run.compare, policy, cx, WhatIfAction::Submit(start.to_string()));
         return cx.page(run, role).comparison_shown().is_some_and(|both| both.refusal.is_empty());
     }
@@ -37,7 +41,7 @@ pub(crate) fn start_if_needed(run: &mut Run, role: &mut Role, cx: &mut Context) 
         return false;
     }
     commands::press(run, role, cx, [start]);
-    // A lock may have refused the statement, and must not trap the clicker.
+    // A refusal must not trap the clicker.
     let has_started = run.timeline.player().checked().cluster.settings.timers;
     if has_started {
         *run.timeline.segment_mut() = None;

@@ -249,6 +249,19 @@ fn the_clicker_starts_the_timers_of_a_step_only_until_its_what_if_is_undone() {
 }
 
 #[test]
+fn the_clicker_does_not_try_to_start_timers_that_are_locked() {
+    let mut tab = Tab::open("");
+    tab.click_link(&format!("{QUESTION}&locks=settings"));
+    tab.send(PageAction::Present);
+    type_line(&mut tab, "SET x 1");
+    tab.send(Input::ReducedMotion(true));
+    let first = tab.model.run().listing().output.next_id();
+    tab.send(Action::GoToStop(Direction::Onward));
+    assert!(!tab.model.run().timeline.player().checked().cluster.settings.timers);
+    assert_eq!(tab.model.run().listing().output.next_id(), first, "nothing is refused");
+}
+
+#[test]
 fn a_what_if_is_renamed_and_deleted_from_its_scenario() {
     let mut tab = Tab::open("#scenario=crash");
     type_line(&mut tab, "kill S3");
