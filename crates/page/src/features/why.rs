@@ -130,7 +130,7 @@ fn replay_without_rule(run: &mut Run, role: &mut Role, cx: &mut Context, rule: R
     role.end_story();
     branches::push_step(run, role, cx);
     match run.timeline.insert_before(event, Statement::Break(vec![rule])) {
-        Ok(position) => run.output_mut().shift_after(position, 1),
+        Ok(position) => run.output_mut().shift_after(position, event, 1),
         Err(refused) => run.timeline.refuse(&refused.to_string()),
     }
     (run.selection, run.explanation) = (None, None);

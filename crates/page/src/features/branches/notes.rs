@@ -9,6 +9,7 @@ use crate::model::context::Context;
 use crate::model::run::Run;
 use crate::sim::event::EventId;
 use crate::sim::statement::Refused;
+use crate::timeline::last_statement::last_event_id;
 use crate::timeline::playback::Pause;
 
 /// Inserts a note into the recording at the playhead.
@@ -18,8 +19,9 @@ use crate::timeline::playback::Pause;
 /// If the player refuses the note.
 pub fn insert(run: &mut Run, text: &str) -> Result<(), Refused> {
     let position = run.timeline.player().executed_statement_count();
+    let event = EventId(last_event_id(run.timeline.player()).0 + 1);
     run.timeline.insert_note(text)?;
-    run.output_mut().shift_after(position, 1);
+    run.output_mut().shift_after(position, event, 1);
     forget_event_ids(run);
     Ok(())
 }
@@ -31,7 +33,7 @@ pub fn delete(run: &mut Run, role: &Role, cx: &mut Context, event: EventId) {
     let Some(position) = run.timeline.remove_note(event) else {
         return branches::discard_step(&mut run.branches, &run.timeline, role);
     };
-    run.output_mut().shift_after(position, -1);
+    run.output_mut().shift_after(position, event, -1);
     forget_event_ids(run);
     branches::record_playhead(&mut run.branches, &run.timeline);
 }

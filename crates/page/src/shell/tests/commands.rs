@@ -222,6 +222,22 @@ fn deleting_a_caption_after_a_statement_without_an_event_keeps_the_order_of_line
 }
 
 #[test]
+fn a_caption_keeps_a_refusal_in_its_place_among_late_answers() {
+    let mut model = three_servers(false);
+    add_caption(&mut model);
+    let lines = "transfer S2,run 200ms,SET x 1,run 1ms,add S5 S6,run 25ms,run 1ms,SET x 1,kill S1,run 1ms,\
+                 SET x 1,run 200ms,run 1ms,SET x 1,settle,run 1ms";
+    lines.split(',').for_each(|line| enter(&mut model, line));
+    let before = all_answers(&model);
+    assert!(before.1.contains(&"Not done: S2 leads already".into()));
+    // The first edit deletes the caption, and the second adds it again.
+    for _ in 0..2 {
+        edit_captions(&mut model, (0, 0));
+        assert_eq!(all_answers(&model), before);
+    }
+}
+
+#[test]
 fn deleting_a_caption_keeps_a_later_statement_without_an_event() {
     let mut model = three_servers(false);
     add_caption(&mut model);

@@ -6,6 +6,7 @@ use crate::features::commands::console::line::{
     CommandReply, Entry, EntryContent, LineContent, Position, Unrecorded,
 };
 use crate::recording::CommandLine;
+use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 
 /// The number of entries that are kept. Older ones are dropped.
@@ -114,8 +115,11 @@ impl Output {
         }
     }
 
-    /// Notes that a statement was inserted (1) or deleted (-1) at this position of the recording.
-    pub(crate) fn shift_after(&mut self, statement: usize, by: isize) {
+    /// Notes that a statement with this event was inserted (1) or deleted (-1) at this position of the recording.
+    pub(crate) fn shift_after(&mut self, statement: usize, event: EventId, by: isize) {
+        for entry in self.entries.iter_mut().filter(|entry| entry.position.event >= event) {
+            entry.position.event.0 = entry.position.event.0.saturating_add_signed(by as i64);
+        }
         let counts =
             self.entries.iter_mut().flat_map(|it| [&mut it.position.executed, &mut it.position.recorded]);
         for count in counts.chain([&mut self.first_listed]).chain(&mut self.first_entered) {
