@@ -52,7 +52,13 @@ pub fn check_refusal(change: &Change) -> Result<(), Violation> {
         false => before.branch.recording == after.branch.recording,
     };
     let is_unchanged = has_same_recording && before.branch.queue == after.branch.queue;
-    require(is_unchanged, format!("{} is refused, but changes the run", change.path()), || change.show_both())
+    // A split can release a waiting change of members. If the cluster refuses that change, the split has still run.
+    let has_released = !has_same_recording && after.branch.queue.len() < before.branch.queue.len();
+    require(
+        is_unchanged || has_released && !must_be_refused,
+        format!("{} is refused, but changes the run", change.path()),
+        || change.show_both(),
+    )
 }
 
 /// Returns the first words of all statements that are recorded, waiting or sent.

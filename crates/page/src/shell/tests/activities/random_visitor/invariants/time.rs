@@ -83,7 +83,10 @@ pub fn check_line_against_script(change: &Change) -> Result<(), Violation> {
         return Ok(());
     }
     let mut script = Session { watched: Some(player.checked().clone()), ..Session::default() };
-    script.run_line(&line, &mut |_, _| {});
+    // A script with an unknown server doesn't start.
+    if script.names().check(&line, &change.step.text).is_ok() {
+        script.run_line(&line, &mut |_, _| {});
+    }
     require(script.now() == change.after.now, "a typed line ends at another time than in a script", || {
         format!("the script ends at {:?}\n{}", script.now(), change.show_both())
     })
