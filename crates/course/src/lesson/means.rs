@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::breach::Breach;
 use super::challenge::{schedules_any, starts_with_words, statement_text};
-use crate::script::{Line, parse_line};
+use crate::script::{self, Line, parse_line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Operation, Statement};
 use crate::store::Command;
@@ -49,9 +49,9 @@ impl Means {
     }
 }
 
-/// Returns the lines of a script that can be read.
-pub fn parse_lines(script: &str) -> impl Iterator<Item = Line> {
-    script.lines().filter_map(|line| parse_line(line).ok().flatten())
+/// Returns the lines of a script that can be read. `kill S1, S2` and `kill S1; heal` are two each.
+pub fn parse_lines(text: &str) -> impl Iterator<Item = Line> {
+    text.lines().flat_map(|line| script::parse_lines(line).unwrap_or_default())
 }
 
 /// Returns a solution as a learner sees it, without the author's `expect` lines.
@@ -128,6 +128,12 @@ mod tests {
         assert!(!allows("transfer", "rolling-restart handover") && allows("transfer", "rolling-restart"));
         assert!(!allows("cut", "flap S1 - S2") && allows("kill", "random-faults split"));
         assert!(!allows("set heartbeat", "like etcd"));
+    }
+
+    #[test]
+    fn each_statement_on_a_solutions_line_counts() {
+        assert!(needs_action_buttons("kill S1, S2") && !needs_action_buttons("timeout S1; heal"));
+        assert_eq!(only_write("heal; c2: SET x 1").map(|(client, _)| client), Some(ClientId(2)));
     }
 
     #[test]

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 #[cfg(feature = "texts")]
 use super::attempt::{Assignment, Attempt};
+use super::means::parse_lines;
 use super::{Fault, Goal, Passage};
 use crate::check::CheckedCluster;
 use crate::check::invariants::Invariant;
@@ -270,8 +271,7 @@ fn is_case(source: &Source) -> bool {
 
 /// Returns whether a script begins a new run: its first statement is `case`.
 pub fn begins_new_run(text: &str) -> bool {
-    let mut lines = text.lines().filter_map(|line| crate::script::parse_line(line).ok().flatten());
-    matches!(lines.next(), Some(Line::Case(_)))
+    matches!(parse_lines(text).next(), Some(Line::Case(_)))
 }
 
 fn into_result(result: LineResult) -> Result<(), String> {

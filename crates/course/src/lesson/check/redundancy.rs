@@ -2,9 +2,10 @@
 
 use super::each_task;
 use crate::lesson::course::Course;
+use crate::lesson::means::parse_lines;
 use crate::lesson::read::Task;
 use crate::lesson::{Fault, Passage, Stage};
-use crate::script::{Line, parse_line};
+use crate::script::Line;
 use crate::sim::statement::Statement;
 
 /// Returns a warning for each solution statement that isn't needed to reach the goal.
@@ -32,11 +33,11 @@ fn redundant_statements_of_task(start: &Stage, task: &Task) -> Vec<Fault> {
 
 /// Returns whether a line is an action on the cluster. `settle` is not, because it only completes earlier actions.
 fn affects_cluster(line: &str) -> bool {
-    match parse_line(line) {
-        Ok(Some(Line::Act(statement))) => !matches!(statement, Statement::Settle(_) | Statement::Note(_)),
-        Ok(Some(Line::At { line: Some(inner), .. })) => matches!(*inner, Line::Act(_)),
+    parse_lines(line).any(|line| match line {
+        Line::Act(statement) => !matches!(statement, Statement::Settle(_) | Statement::Note(_)),
+        Line::At { line: Some(inner), .. } => matches!(*inner, Line::Act(_)),
         _ => false,
-    }
+    })
 }
 
 /// Runs all lines except `left_out`, and checks the goal after each. Refused lines are skipped.

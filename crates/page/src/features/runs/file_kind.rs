@@ -6,7 +6,7 @@ use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::recording::link::is_link;
 use crate::recording::saved;
-use crate::script::parse_line;
+use crate::script::parse_lines;
 
 #[derive(Debug, PartialEq)]
 pub enum FileKind<'a> {
@@ -54,9 +54,9 @@ fn find_packed_link(text: &str) -> Option<&str> {
 }
 
 fn is_statement(line: &str) -> bool {
-    matches!(parse_line(line.trim_end()), Ok(Some(_)))
+    parse_lines(line.trim_end()).is_ok_and(|lines| !lines.is_empty())
 }
 
 fn is_script(text: &str) -> bool {
-    text.lines().all(|line| parse_line(line).is_ok()) && text.lines().any(is_statement)
+    text.lines().all(|line| parse_lines(line).is_ok()) && text.lines().any(is_statement)
 }

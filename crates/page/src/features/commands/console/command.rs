@@ -130,10 +130,7 @@ fn run_script_line(
             return open_help(&mut run.commands, cx.screen, topic.as_deref());
         }
         if let Some(mistake) = mistakes::of_restart(cluster, text)
-            && mistake
-                .offer
-                .as_ref()
-                .is_some_and(|lines| cx.page(run, role).policy().allows_script(&lines.replace("; ", "\n")))
+            && mistake.offer.as_ref().is_some_and(|lines| cx.page(run, role).policy().allows_script(lines))
         {
             run.commands.last_statement.refused = Some(mistake.reason.clone());
             return Err(mistake.into());
