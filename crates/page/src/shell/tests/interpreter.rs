@@ -66,23 +66,39 @@ fn type_line(model: &mut Model, text: &str) -> bool {
     list_errors(model, first).is_empty() && model.page().screen.field.input.is_empty()
 }
 
+/// Types each line and runs it in a script, and compares the two clusters after each.
+fn compare_with_script(choices: &[Choice]) {
+    let mut model = new_model();
+    model.visitor.runs_lines_exactly = true;
+    let mut session =
+        Session { setup: model.run().timeline.player().recording().setup.clone(), ..Session::default() };
+    session.begin();
+    let mut lines = Vec::new();
+    for choice in choices {
+        let text = spell(choice, &session);
+        let is_typed = type_line(&mut model, &text);
+        let is_scripted = matches!(run_in_script(&mut session, &text), LineResult::Done | LineResult::Held);
+        lines.push(text);
+        let [typed, scripted] = [&model.run().timeline.player().checked().cluster, session.scene().cluster]
+            .map(|cluster| (cluster.now, cluster.events_now(), Digest::of(cluster)));
+        assert_eq!((is_typed, typed), (is_scripted, scripted), "{lines:?}");
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: ProptestConfig::default().cases * 2, ..ProptestConfig::default() })]
     #[test]
     fn typed_lines_and_a_script_give_the_same_digests(choices in vec(choice(), 1..12)) {
-        let mut model = new_model();
-        model.visitor.runs_lines_exactly = true;
-        let mut session = Session { setup: model.run().timeline.player().recording().setup.clone(), ..Session::default() };
-        session.begin();
-        let mut lines = Vec::new();
-        for choice in choices {
-            let text = spell(&choice, &session);
-            let is_typed = type_line(&mut model, &text);
-            let is_scripted = matches!(run_in_script(&mut session, &text), LineResult::Done | LineResult::Held);
-            lines.push(text);
-            let [typed, scripted] = [&model.run().timeline.player().checked().cluster, session.scene().cluster]
-                .map(|cluster| (cluster.now, cluster.events_now(), Digest::of(cluster)));
-            prop_assert_eq!((is_typed, typed), (is_scripted, scripted), "{:?}", lines);
+        compare_with_script(&choices);
+    }
+}
+
+#[test]
+fn a_fault_that_is_due_waits_after_a_counted_settle() {
+    let flap = "flap S1 - S3 down=10ms up=10ms";
+    for before in ["run 0ms", "at 9ms timeout S2"] {
+        for after in ["step", "kill S1", "run 7ms"] {
+            compare_with_script(&[flap, before, "at 10000us/0 settle", after].map(Choice::Text));
         }
     }
 }

@@ -284,16 +284,14 @@ fn run_slice(
     }
     let RunningCommand { text, spelling, author, slot, statements, has_passed_time, .. } = command;
     if !statements.is_empty() {
-        let is_settling = matches!(statements[..], [Statement::Settle(_)]);
+        // A fault that is due acts right after a statement, unless the lines count their events.
+        let is_counted = matches!(lines[..], [Line::At { nth: Some(_), .. }]);
+        let end = is_counted.then(|| time::find_end_of_statements(run.timeline.player(), &statements));
         let mut line = EnteredLine { has_passed_time, ..EnteredLine::of_text(statements, author, &text) };
         line.text = line.text.map(|_| spelling);
         commands::execute(run, role, cx, line, manner)?;
-        // A fault that is due acts right after a statement, unless the lines count their events.
-        if let [Line::At { time, nth: Some(nth), .. }] = lines[..]
-            && !is_settling
-            && run.timeline.player().time_and_event_count() > (time, nth + 1)
-        {
-            run.timeline.move_to(Moment { at: time, after: Some(nth + 1) });
+        if let Some((at, count)) = end.filter(|end| run.timeline.player().time_and_event_count() > *end) {
+            run.timeline.move_to(Moment { at, after: Some(count) });
         }
         return Ok(());
     }

@@ -6,11 +6,12 @@ use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::run::Run;
 use crate::raft::Time;
-use crate::recording::Moment;
+use crate::recording::{Moment, Player};
 use crate::script::condition::Scene;
 use crate::script::interpreter::{Interruption, Target, Verdict, interpret, shorten};
 use crate::script::line::Condition;
 use crate::script::{Line, LineRefusal};
+use crate::sim::statement::Statement;
 use crate::timeline::job::Slice;
 use crate::timeline::last_statement::KnownEffects;
 use crate::timeline::{self, Timeline};
@@ -92,6 +93,16 @@ pub(super) fn find_limit(rest: &Line, now: Time) -> Time {
         Line::Run(span) | Line::RunUntil { within: Some(span), .. } => now + *span,
         Line::At { time, .. } => *time,
         _ => now,
+    }
+}
+
+/// Returns the time and its number of events after the statement of an `at` line, which is about to run.
+pub(super) fn find_end_of_statements(player: &Player, statements: &[Statement]) -> (Time, u32) {
+    let mut cluster = player.checked().cluster.clone();
+    match statements {
+        // It has an event for each message, and none if no message is under way.
+        [settle @ Statement::Settle(_)] if cluster.act(settle).is_ok() => (cluster.now, cluster.events_now()),
+        _ => (cluster.now, cluster.events_now() + 1),
     }
 }
 
