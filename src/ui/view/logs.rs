@@ -138,8 +138,10 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     let has_side_list = table_letters < wanted.letters;
     let has_foot = is_wide && has_own_rows;
     let height = log_size::measure_rows(&table) + if has_foot { FOOT_HEIGHT } else { 0 };
+    let percent = (100 * table_letters).div_ceil(wanted.letters.max(1));
     let (lines, lines_under, line_letters) = if has_side_list {
-        (lines::count_rows_beside(free_height), 0, wanted.letters - table_letters - LIST_GAP_LETTERS)
+        // The stylesheet gives the table the rounded percentage, which can be almost a letter more than it needs.
+        (lines::count_rows_beside(free_height), 0, wanted.letters * (100 - percent) / 100 - LIST_GAP_LETTERS)
     } else {
         let lines = lines::count_rows_under(&table, free_height, height, place.is_some());
         let lines = if is_slide { lines.min(lines::MAX_SLIDE_LINES) } else { lines };
@@ -149,7 +151,6 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     if is_slide && table.lines.is_empty() {
         size = size.grow(&table, room, emphasis.pointing.harm().is_some() && notes.is_empty());
     }
-    let percent = (100 * table_letters).div_ceil(wanted.letters.max(1));
     let node = use_node_ref();
     use_effect_with(
         (node.clone(), height, lines_under, percent, size),
