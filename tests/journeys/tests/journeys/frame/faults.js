@@ -8,7 +8,8 @@ const ABRIDGED =
 const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .history, .ring, svg, select, textarea';
 // A slide keeps these only for screen readers.
 const OFF_SLIDE = `.is-slide:not(.shows-ring, .shows-time) .cluster, .is-slide:not(.shows-logs) .logs,
-  .is-slide:not(.shows-data) .sidebar > .data, .is-slide:not(.has-mistake) .replies`;
+  .is-slide:not(.shows-data) .sidebar > .data, .is-slide:not(.has-mistake) .replies,
+  .is-slide .command:not(:focus-within, :hover) .replies`;
 const MIN_ROW_HEIGHT = 16,
   MIN_DISC_WIDTH = 24,
   MAX_CARD_DISTANCE = 120,
