@@ -74,7 +74,7 @@ impl Page {
 
     /// Returns the statements that buttons and keys caused.
     fn clicked_statements(&self) -> Vec<String> {
-        self.all(".output .clicked b").iter().filter_map(|line| line.text_content()).collect()
+        self.all(".output .clicked code").iter().filter_map(|line| line.text_content()).collect()
     }
 
     /// Types a line and presses Enter.
@@ -228,14 +228,13 @@ async fn a_run_survives_a_reload() {
     page.type_in("run 2s").await;
     page.press("x").await;
     page.type_in("kill S2").await;
-    let (clock, state) = (page.text(".clock"), page.text(".status .out-of-sight"));
+    let clock = page.text(".clock");
     page.unmount();
 
     let page = Page::open().await;
     assert_eq!(page.text(".clock"), clock);
-    // The verdict is hidden only while the answer to a command takes its line.
-    assert_eq!(state.trim(), "Messages are being lost.");
-    assert!(page.text(".status .second-line").starts_with(state.trim()), "{}", page.text(".status"));
+    let verdict = page.text(".status .second-line");
+    assert!(verdict.starts_with("Messages are being lost."), "{verdict}");
     assert_eq!(page.all("[data-run='Run 1']").len(), 1);
     let commands = page.text(".output");
     assert!(["set loss=20%", "SET x 1", "kill S2"].iter().all(|line| commands.contains(line)), "{commands}");

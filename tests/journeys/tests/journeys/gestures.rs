@@ -50,7 +50,12 @@ fn actions_keep_the_focus() {
 #[test]
 fn mouse_strokes_cut_all_their_links_at_once() {
     journey("one stroke is one moment", async |page: Page| {
-        page.wait_for("a leader", async |page| page.leader().await).await;
+        // Neither loading nor the news of the election may take the caption's place.
+        page.wait_until("document.querySelector('[data-whole]')").await;
+        page.wait_until(
+            r#"document.querySelectorAll('[data-entry$=":1"][data-status=applied]').length === 5"#,
+        )
+        .await;
         let server = |id| format!("document.querySelector('button[data-server=S{id}]')");
         let [x, y] = interpolate(page.centre_of(&server(3)).await, page.centre_of(&server(4)).await, 0.5);
         // The stroke begins between the link S2 – S5 and the place where the two diagonals cross.
