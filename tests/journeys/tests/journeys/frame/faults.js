@@ -139,7 +139,9 @@ function* cardFaults(frame) {
 function* replyFaults(frame, regions) {
   const [replies] = shown('.replies', frame);
   if (!replies) return;
-  const covered = regions.find((it) => !it.contains(replies) && overlap(boxOf(replies), boxOf(it), 2));
+  // A slide has no room for a mistake but that of its buttons.
+  const others = regions.filter((it) => !it.contains(replies) && !it.matches('.is-slide .acts'));
+  const covered = others.find((it) => overlap(boxOf(replies), boxOf(it), 2));
   if (covered) yield `the reply covers ${nameOf(covered)}`;
   if (frame.matches('.has-mistake') && replies.scrollHeight > replies.clientHeight + 2) yield 'the mistake is sliced';
   for (const text of shown('p:not(:has(.link-button)) > span', replies)) {
