@@ -49,7 +49,7 @@ impl Means {
     }
 }
 
-/// Returns the lines of a script that can be read. `kill S1, S2` and `kill S1; heal` are two each.
+/// Returns the lines of a script that can be read. A line such as `kill S1, S2` is split into its statements.
 pub fn parse_lines(text: &str) -> impl Iterator<Item = Line> {
     text.lines().flat_map(|line| script::parse_lines(line).unwrap_or_default())
 }

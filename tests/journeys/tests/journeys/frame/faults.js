@@ -139,7 +139,7 @@ function* cardFaults(frame) {
 function* replyFaults(frame, regions) {
   const [replies] = shown('.replies', frame);
   if (!replies) return;
-  // A slide has no room for a mistake but that of its buttons.
+  // On a slide, a mistake may cover the action buttons.
   const others = regions.filter((it) => !it.contains(replies) && !it.matches('.is-slide .acts'));
   const covered = others.find((it) => overlap(boxOf(replies), boxOf(it), 2));
   if (covered) yield `the reply covers ${nameOf(covered)}`;

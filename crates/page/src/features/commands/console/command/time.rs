@@ -100,7 +100,7 @@ pub(super) fn find_limit(rest: &Line, now: Time) -> Time {
 pub(super) fn find_end_of_statements(player: &Player, statements: &[Statement]) -> (Time, u32) {
     let mut cluster = player.checked().cluster.clone();
     match statements {
-        // It has an event for each message, and none if no message is under way.
+        // A `settle` can cause any number of events. Every other statement causes one.
         [settle @ Statement::Settle(_)] if cluster.act(settle).is_ok() => (cluster.now, cluster.events_now()),
         _ => (cluster.now, cluster.events_now() + 1),
     }
