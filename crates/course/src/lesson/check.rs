@@ -15,12 +15,11 @@ pub use redundancy::find_redundant_statements;
 pub use wording::find_unclear_wording;
 
 use super::course::Course;
-use super::means::parse_lines;
 use super::read::{Ask, Lesson, Part, Sheet, Task};
 use super::stage::describe_limit;
 use super::{Challenge, Fault, Goal, Passage, Stage};
-use crate::script::Line;
 use crate::script::line::Claim;
+use crate::script::{Line, parse_line};
 
 /// Plays all lessons and challenges, and returns their faults.
 pub fn check(course: &Course) -> Vec<Fault> {
@@ -175,8 +174,9 @@ impl LessonChecker {
         if task.goals.iter().any(|goal| matches!(goal.condition.claim, Claim::Violated(_))) {
             self.stage.allow_violations();
         }
-        for line in parse_lines(&task.solution.text) {
-            if let Line::Act(statement) = line
+        // A line with several statements isn't checked, because a stored link must not gain a fault.
+        for line in task.solution.text.lines() {
+            if let Ok(Some(Line::Act(statement))) = parse_line(line)
                 && let Err(why) = task.means.check_allowed(&statement)
             {
                 self.faults.push(task.solution.fault(format!("the solution does not count: {why}")));
